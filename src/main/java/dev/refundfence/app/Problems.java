@@ -21,9 +21,11 @@ public class Problems extends ProblemAnswers {
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ResponseEntity<Problem> away(RuntimeException trouble) {
         LOG.warn("A call got no answer of the database: {}", trouble.getMessage());
+        String why = trouble instanceof DatabaseFailedException failed && failed.isOverload()
+                ? "all database connections are in use, and a part of the request may be done"
+                : "nobody knows whether it was stored";
         return respond(
-                CallProblem.DATABASE_UNAVAILABLE.with(
-                        "nobody knows whether it was stored; send the same request again to learn it"),
+                CallProblem.DATABASE_UNAVAILABLE.with(why + "; send the same request again to learn it"),
                 retryAfter(SOON));
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.store;
 
+import java.sql.SQLTransientConnectionException;
+
 /** The database could not do it, and surely nothing was committed: the same call may be made again. */
 public class DatabaseFailedException extends RuntimeException {
 
@@ -7,5 +9,10 @@ public class DatabaseFailedException extends RuntimeException {
 
     DatabaseFailedException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Whether all connections of the pool were in use. The pool gives a cause only if it failed to connect. */
+    public boolean isOverload() {
+        return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }
 }

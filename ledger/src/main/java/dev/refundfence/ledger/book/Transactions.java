@@ -2,6 +2,7 @@ package dev.refundfence.ledger.book;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -38,7 +39,7 @@ public final class Transactions {
      * Runs {@code work} and commits if {@code keep} says so of its result, else rolls back. A lock-wait timeout leaves the
      * earlier statements standing, so every exception rolls the whole transaction back before it is tried again.
      *
-     * @throws Busy after the last try
+     * @throws Busy after the last try, or if no connection became free
      * @throws DataAccessException for any other trouble of the database; if the connection broke during the commit, only
      *     asking again with the same key tells what happened
      */
@@ -51,7 +52,7 @@ public final class Transactions {
                     throw trouble;
                 }
                 if (tried == TRIES) {
-                    throw new Busy(tried, trouble);
+                    throw new Busy("rolled back " + tried + " times for locks that others hold", trouble);
                 }
             }
         }
@@ -71,7 +72,7 @@ public final class Transactions {
     }
 
     private <T> T once(Preparation prepared, Function<DSLContext, T> work, Predicate<T> keep) {
-        try (Connection connection = database.getConnection()) {
+        try (Connection connection = borrow()) {
             // Asked first because the driver sends the statement even if nothing changes.
             if (connection.getAutoCommit()) {
                 connection.setAutoCommit(false);
@@ -80,6 +81,18 @@ public final class Transactions {
             return run(connection, work, keep);
         } catch (SQLException trouble) {
             throw new DataAccessException("the ledger's database: " + trouble.getMessage(), trouble);
+        }
+    }
+
+    private Connection borrow() throws SQLException {
+        try {
+            return database.getConnection();
+        } catch (SQLTransientConnectionException timeout) {
+            // The pool gives a cause if it failed to connect, and none if all its connections were in use.
+            if (timeout.getCause() == null) {
+                throw new Busy(String.valueOf(timeout.getMessage()), timeout);
+            }
+            throw timeout;
         }
     }
 

@@ -21,7 +21,8 @@ class Problems extends ProblemAnswers {
     ResponseEntity<Problem> busy(Busy busy) {
         LOG.warn("Busy: {}", busy.getMessage());
         return respond(
-                LedgerProblem.BUSY.with("others hold the same rows; nothing was booked, send the same request again"),
+                LedgerProblem.BUSY.with(
+                        "others hold the same rows or all connections; this request booked nothing, send the same request again"),
                 retryAfter(SOON));
     }
 
