@@ -17,8 +17,11 @@ import picocli.CommandLine.Option;
         })
 final class DemoCommand implements Callable<Integer> {
 
-    @Option(names = "--refunds", paramLabel = "N", description = "Only the first N lines of the file.")
-    private int refunds = Integer.MAX_VALUE;
+    @Option(
+            names = "--refunds",
+            paramLabel = "N",
+            description = "The first N of the file's 300 lines (${DEFAULT-VALUE}, which show every story).")
+    private int refunds = 60;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
     private boolean keep;

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -35,8 +36,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
         out.printf("the shop takes %d payments%n", payments.size());
-        payments.forEach(provider::take);
+        CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::take));
         PaymentsBook.register(stack, payments);
+        taken.join();
+        out.printf(
+                "the shop asks for %d refunds%s%n",
+                orders.size(), kill ? "; half way the application is killed and started again" : "");
         List<Trouble> programme = Trouble.programme(orders, payments);
         provider.misbehave(programme);
 

@@ -22,11 +22,16 @@ class DemoIT {
         boolean clean =
                 Demo.run(new Demo.Wish(home, 60, false, true), new PrintStream(said, true, StandardCharsets.UTF_8));
 
+        System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
         assertThat(said.toString(StandardCharsets.UTF_8))
                 .contains("differences: 0   duplicates: 0")
                 // Books that agree prove nothing where nothing went wrong.
                 .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +answers that came too late")
+                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
+                .containsPattern("1 +kill of the application")
+                .contains(": exceeds_refundable", ": currency_mismatch")
                 .containsPattern("1 +reply cut, and hidden from look-ups")
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
