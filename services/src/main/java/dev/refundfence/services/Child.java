@@ -76,6 +76,20 @@ public final class Child {
         }
     }
 
+    /**
+     * Runs a program to its end.
+     *
+     * @throws ServiceMissingException if it fails or takes too long, with what its log says
+     */
+    static void run(List<String> command, Path log, Duration atMost) {
+        int logged = Folders.lines(log).size();
+        if (start(new Command(command.getFirst(), command, Map.of(), log), Duration.ofSeconds(5))
+                        .await(atMost)
+                != 0) {
+            throw new ServiceMissingException(String.join(" ", command) + " failed: " + ServerLog.reason(log, logged));
+        }
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }

@@ -17,6 +17,7 @@ final class ContainerDatabase {
             return Optional.empty();
         }
         progress.say("database: starting the container " + IMAGE);
+        long began = System.nanoTime();
         String password = Randoms.letters(24);
         // The container knows root with the same password as the first user.
         MySQLContainer container = new MySQLContainer(IMAGE).withPassword(password);
@@ -30,7 +31,7 @@ final class ContainerDatabase {
         DatabaseAddress address = DatabaseAddress.of(
                 container.getHost(), container.getMappedPort(MySQLContainer.MYSQL_PORT), "root", password);
         DatabaseServer server = new DatabaseServer(address, container::stop);
-        progress.say("database: " + server.product() + " at " + server.where() + ", the container " + IMAGE);
+        progress.started(began, "database: " + server.product() + " at " + server.where() + ", the container " + IMAGE);
         return Optional.of(server);
     }
 

@@ -30,7 +30,11 @@ record DatabaseAddress(String server, Map<String, String> settings, String user,
 
     /** A server of ours on the loopback address, where asking the server for its public key gives nothing away. */
     static DatabaseAddress loopback(int port, String user, String password) {
-        return of("127.0.0.1", port, user, password);
+        DatabaseAddress address = of("127.0.0.1", port, user, password);
+        Map<String, String> settings = new LinkedHashMap<>(address.settings());
+        // Nothing leaves the machine, and TLS took a fifth of an application's start.
+        settings.put("sslMode", "DISABLED");
+        return new DatabaseAddress(address.server(), settings, user, password);
     }
 
     /** A server of ours that a container engine shows under that host and port. */

@@ -23,8 +23,19 @@ final class DatabaseSearch {
         List<String> tried = new ArrayList<>(List.of("REFUNDS_DB_URL is not set"));
         Map<String, Look> looks = new LinkedHashMap<>();
         looks.put("a Docker engine", ContainerDatabase::start);
-        looks.put("a mysqld on the PATH", InstalledDatabase::start);
-        looks.put("the embedded MariaDB", (say, where) -> Optional.of(EmbeddedDatabase.start(say, where)));
+        looks.put(
+                "a mysqld on the PATH",
+                (say, where) -> Executables.find("mysqld").map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
+        // A kept stack must not come back empty because a download works today.
+        if (!EmbeddedDatabase.hasDataIn(place)) {
+            looks.put(
+                    "conda-forge (by micromamba, mamba or conda)",
+                    (say, where) ->
+                            CondaForge.MYSQL.program(say).map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
+        }
+        if (System.getenv("NO_EMBEDDED_SERVERS") == null) {
+            looks.put("the embedded MariaDB", (say, where) -> Optional.of(EmbeddedDatabase.start(say, where)));
+        }
         for (Map.Entry<String, Look> look : looks.entrySet()) {
             try {
                 Optional<DatabaseServer> found = look.getValue().into(progress, place);

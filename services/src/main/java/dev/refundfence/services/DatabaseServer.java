@@ -41,7 +41,7 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     /**
-     * The first that is there: the address in {@code REFUNDS_DB_URL}, a Docker engine, a {@code mysqld} on the PATH, the embedded
+     * The first that is there: the address in {@code REFUNDS_DB_URL}, a Docker engine, a {@code mysqld} on the PATH, conda-forge's, the embedded
      * MariaDB. Each choice, and why an earlier one was passed over, is one line.
      *
      * @throws ServiceMissingException if nothing works, with every place that was tried

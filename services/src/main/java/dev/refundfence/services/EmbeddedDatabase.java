@@ -18,6 +18,7 @@ final class EmbeddedDatabase {
     private EmbeddedDatabase() {}
 
     static DatabaseServer start(Progress progress, DatabasePlace root) {
+        long began = System.nanoTime();
         DatabasePlace place = root.within("mariadb");
         FolderLock lock = FolderLock.take(place.folder());
         try {
@@ -32,13 +33,20 @@ final class EmbeddedDatabase {
                     configuration.getLibDir().getPath());
             DatabaseServer server =
                     new MysqlProcess(new MysqlProcess.Program(command, libraries, false), place).start(lock);
-            progress.say("database: " + server.product() + " at " + server.where() + ", the embedded one, run over "
-                    + place.folder());
+            progress.started(
+                    began,
+                    "database: " + server.product() + " at " + server.where() + ", the embedded one, run over "
+                            + place.folder());
             return server;
         } catch (RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    /** Whether it ran there before. */
+    static boolean hasDataIn(DatabasePlace root) {
+        return Files.exists(root.folder().resolve("mariadb/initialised"));
     }
 
     private static DBConfiguration configuration(DatabasePlace place) {

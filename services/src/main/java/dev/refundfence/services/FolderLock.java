@@ -41,6 +41,17 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
+    /** Waits until no other run uses the folder. */
+    static FolderLock await(Path folder) {
+        while (true) {
+            try {
+                return take(folder);
+            } catch (FolderInUseException notYet) {
+                Pause.briefly();
+            }
+        }
+    }
+
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock();

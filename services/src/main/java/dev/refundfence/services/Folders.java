@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Folders that we made. */
-final class Folders {
+public final class Folders {
     private Folders() {}
 
     static Path create(Path folder) {
@@ -22,7 +22,7 @@ final class Folders {
     }
 
     /** A new one that is deleted when this JVM ends, after the services that use it. */
-    static Path temporary(String name) {
+    public static Path temporary(String name) {
         try {
             Path folder = Files.createTempDirectory(name);
             AtExit.add(() -> delete(folder));

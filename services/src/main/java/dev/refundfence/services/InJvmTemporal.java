@@ -19,6 +19,6 @@ final class InJvmTemporal {
             throw new ServiceMissingException("the Temporal test server inside this JVM does not answer at " + address);
         }
         probe.registerSearchAttributes();
-        return new TemporalServer(address, "default", null, server::close);
+        return TemporalServer.embedded(address, server::close);
     }
 }

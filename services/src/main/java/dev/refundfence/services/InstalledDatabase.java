@@ -7,31 +7,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
-/** The {@code mysqld} on the PATH, run over a data folder of ours: the machine's own database and its settings are left alone. */
+/** An installed {@code mysqld}, run over a data folder of ours: the machine's own database and its settings are left alone. */
 final class InstalledDatabase {
     private static final Duration INITIALISE = Duration.ofMinutes(3);
 
     private InstalledDatabase() {}
 
-    static Optional<DatabaseServer> start(Progress progress, DatabasePlace root) {
-        Optional<Path> mysqld = Executables.find("mysqld");
-        if (mysqld.isEmpty()) {
-            return Optional.empty();
-        }
+    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld) {
+        long began = System.nanoTime();
         DatabasePlace place = root.within("mysql");
         FolderLock lock = FolderLock.take(place.folder());
         try {
-            refuseMariaDb(mysqld.get(), place);
-            initialise(progress, mysqld.get(), place);
+            refuseMariaDb(mysqld, place);
+            initialise(progress, mysqld, place);
             // --no-defaults only counts as the first argument of all.
-            List<String> command = List.of(mysqld.get().toString(), "--no-defaults");
+            List<String> command = List.of(mysqld.toString(), "--no-defaults");
             DatabaseServer server =
                     new MysqlProcess(new MysqlProcess.Program(command, Map.of(), true), place).start(lock);
-            progress.say("database: " + server.product() + " at " + server.where() + ", " + mysqld.get() + " run over "
-                    + place.folder());
-            return Optional.of(server);
+            progress.started(
+                    began,
+                    "database: " + server.product() + " at " + server.where() + ", " + mysqld + " run over "
+                            + place.folder());
+            return server;
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -41,7 +39,9 @@ final class InstalledDatabase {
     /** Some systems install MariaDB under that name; it is made ready in another way, which the embedded one knows. */
     private static void refuseMariaDb(Path mysqld, DatabasePlace place) {
         Path log = place.folder().resolve("version.log");
-        run(mysqld, List.of("--version"), log);
+        // It may tell of another program that was passed over.
+        Folders.delete(log);
+        Child.run(List.of("" + mysqld, "--version"), log, INITIALISE);
         String version = String.join(" ", Folders.lines(log));
         if (version.toLowerCase(Locale.ROOT).contains("mariadb")) {
             throw new ServiceMissingException(mysqld + " is MariaDB's: " + version);
@@ -56,21 +56,14 @@ final class InstalledDatabase {
         progress.say("database: making a new data folder with " + mysqld);
         // An earlier try may have been cut off in the middle: its half of a folder would be refused.
         Folders.delete(MysqlProcess.data(place));
-        List<String> arguments = new ArrayList<>(List.of("--no-defaults", "--initialize-insecure"));
+        List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUser());
-        arguments.addAll(List.of("--datadir=" + MysqlProcess.data(place), "--secure-file-priv=NULL"));
-        int status = run(mysqld, arguments, MysqlProcess.log(place));
-        if (status != 0) {
-            throw new ServiceMissingException(
-                    mysqld + " could not make its data folder: " + ServerLog.reason(MysqlProcess.log(place), 0));
+        arguments.addAll(List.of(
+                "--datadir=" + MysqlProcess.data(place), "--secure-file-priv=NULL", "--performance-schema=OFF"));
+        if (!place.durable()) {
+            arguments.addAll(MysqlProcess.NO_FLUSHES);
         }
+        Child.run(arguments, MysqlProcess.log(place), INITIALISE);
         Folders.write(done, "");
-    }
-
-    private static int run(Path mysqld, List<String> arguments, Path log) {
-        List<String> command = new ArrayList<>(List.of(mysqld.toString()));
-        command.addAll(arguments);
-        return Child.start(new Child.Command("mysqld", command, Map.of(), log), Duration.ofSeconds(5))
-                .await(INITIALISE);
     }
 }

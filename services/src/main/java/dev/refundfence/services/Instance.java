@@ -26,13 +26,16 @@ public final class Instance {
      * @throws ServiceMissingException if it ends or does not become ready, with what its log says
      */
     public synchronized void start() {
-        if (service != null && service.isAlive()) {
-            return;
+        if (service == null || !service.isAlive()) {
+            launch().awaitReady();
         }
+    }
+
+    /** Starts it without waiting. */
+    synchronized JavaService launch() {
         progress.say(recipe.name() + ": starting");
-        JavaService starting = JavaService.start(progress, recipe);
-        service = starting;
-        starting.awaitReady();
+        service = JavaService.start(progress, recipe);
+        return service;
     }
 
     /** In order, by SIGTERM: it ends what it does first. Returns when it is gone. */

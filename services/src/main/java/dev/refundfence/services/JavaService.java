@@ -68,6 +68,7 @@ final class JavaService {
     private final Recipe recipe;
     private final Progress progress;
     private final Child child;
+    private final long started = System.nanoTime();
 
     private JavaService(Recipe recipe, Progress progress, Child child) {
         this.recipe = recipe;
@@ -89,9 +90,8 @@ final class JavaService {
 
     /** @throws ServiceMissingException if it ends or is not ready in time, with what its log says */
     void awaitReady() {
-        long started = System.nanoTime();
         long said = started;
-        while (!isReady()) {
+        while (!Ports.isBusy(recipe.managementPort()) || !isReady()) {
             long now = System.nanoTime();
             if (!child.isAlive() || now - started > READY.toNanos()) {
                 child.stop();
@@ -105,7 +105,8 @@ final class JavaService {
             }
             Pause.briefly();
         }
-        progress.say(
+        progress.started(
+                started,
                 recipe.name() + ": ready at " + url() + " (process " + child.pid() + ", log " + recipe.log() + ")");
     }
 

@@ -12,6 +12,10 @@ final class MysqlProcess {
     private static final Duration STOP = Duration.ofSeconds(30);
     private static final String ADMIN = "services_admin";
 
+    /** MySQL only. What is written survives the death of the server, though not that of the machine. */
+    static final List<String> NO_FLUSHES =
+            List.of("--innodb-flush-method=nosync", "--innodb-doublewrite=OFF", "--innodb-log-writer-threads=OFF");
+
     /**
      * The program and what it needs to run.
      *
@@ -62,7 +66,7 @@ final class MysqlProcess {
                 STOP);
         DatabaseAddress address = DatabaseAddress.loopback(port, ADMIN, password);
         try {
-            awaitAnswer(child, address, logged);
+            awaitAnswer(child, address, port, logged);
             return new DatabaseServer(address, () -> {
                 child.stop();
                 lock.close();
@@ -91,7 +95,11 @@ final class MysqlProcess {
                 // Without it the users of 127.0.0.1 depend on what this machine calls that address.
                 "--skip-name-resolve"));
         if (program.mysql()) {
-            arguments.addAll(List.of("--mysqlx=OFF", "--secure-file-priv=NULL"));
+            arguments.addAll(List.of("--mysqlx=OFF", "--performance-schema=OFF", "--secure-file-priv=NULL"));
+            arguments.addAll(place.durable() ? List.of() : NO_FLUSHES);
+        } else {
+            // Else MariaDB makes a new certificate at each start, for up to 15 s.
+            arguments.add("--skip-ssl");
         }
         arguments.addAll(
                 place.durable()
@@ -112,13 +120,14 @@ final class MysqlProcess {
         return file;
     }
 
-    private void awaitAnswer(Child child, DatabaseAddress address, int logged) {
+    private void awaitAnswer(Child child, DatabaseAddress address, int port, int logged) {
         long deadline = System.nanoTime() + START.toNanos();
         while (System.nanoTime() < deadline) {
             if (!child.isAlive()) {
                 throw new ServiceMissingException(child.log() + " says: " + ServerLog.reason(log(place), logged));
             }
-            if (address.answers()) {
+            // The driver's failed connects are costly.
+            if (Ports.isBusy(port) && address.answers()) {
                 return;
             }
             Pause.briefly();

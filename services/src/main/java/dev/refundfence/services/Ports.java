@@ -2,21 +2,44 @@ package dev.refundfence.services;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Free and busy ports on the loopback address. */
-final class Ports {
+public final class Ports {
+    // Below the range from which systems serve port 0 and outgoing connections (Linux: from 32768).
+    private static final int FIRST = 20_000;
+    private static final int END = 32_768;
+    private static final int TRIES = 100;
+
+    /** The UDP port of the same number, held until this JVM ends, tells our other JVMs that a port is given away. */
+    private static final List<DatagramSocket> RESERVED = new ArrayList<>();
+
     private Ports() {}
 
-    /** A port that was free a moment ago. Another program may take it before its user does: the user's log then says so. */
-    static int free() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException("no free port on the loopback address", e);
+    /**
+     * A free port that stays free while its service starts or restarts, unless a program asks for this very number. Thread-safe.
+     *
+     * @throws UncheckedIOException if none is found
+     */
+    public static synchronized int free() {
+        for (int tries = 1; ; tries++) {
+            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+            try {
+                RESERVED.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
+            } catch (IOException taken) {
+                if (tries == TRIES) {
+                    throw new UncheckedIOException("no free port on the loopback address", taken);
+                }
+            }
         }
     }
 

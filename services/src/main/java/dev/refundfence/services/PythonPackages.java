@@ -3,7 +3,6 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,26 +39,17 @@ public final class PythonPackages {
     }
 
     /** Makes the environment and has its pip install what is named. */
-    static void install(Path python3, Path folder, List<String> packages) {
+    private static void install(Path python3, Path folder, List<String> packages) {
         // Two builds at once must not install into one folder.
         try (FolderLock lock = FolderLock.take(folder.resolveSibling(folder.getFileName() + "-install"))) {
             Path log = lock.folder().resolve("install.log");
-            run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV);
+            Child.run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV);
             String pip = folder.resolve("bin/pip").toString();
-            run(
+            Child.run(
                     Stream.concat(Stream.of(pip, "install", "--quiet"), packages.stream())
                             .toList(),
                     log,
                     INSTALL);
-        }
-    }
-
-    private static void run(List<String> command, Path log, Duration atMost) {
-        int logged = Folders.lines(log).size();
-        int status = Child.start(new Child.Command("python", command, Map.of(), log), Duration.ofSeconds(5))
-                .await(atMost);
-        if (status != 0) {
-            throw new ServiceMissingException(String.join(" ", command) + " failed: " + ServerLog.reason(log, logged));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -9,6 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Database, Temporal, ledger and application on this machine, each a process of its own. Whatever was started is stopped in the
@@ -43,11 +47,11 @@ public final class Stack implements AutoCloseable {
      * @throws ServiceMissingException if a part cannot be had or a port is taken; what had been started is stopped again
      */
     public static Stack start(Progress progress, StackPlan plan) {
-        Deque<Runnable> started = new ArrayDeque<>();
+        Deque<Runnable> started = new ConcurrentLinkedDeque<>();
         try {
             Stack stack = new Stack(progress, plan, services(progress, plan, started));
             started.push(stack.application::stop);
-            stack.startApplication();
+            List.of(stack.ledger.launch(), stack.application.launch()).forEach(JavaService::awaitReady);
             return stack;
         } catch (RuntimeException e) {
             started.forEach(Runnable::run);
@@ -57,24 +61,41 @@ public final class Stack implements AutoCloseable {
 
     private static Services services(Progress progress, StackPlan plan, Deque<Runnable> started) {
         refuseBusyPorts(plan);
-        DatabaseServer database = DatabaseServer.find(
-                progress, new DatabasePlace(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true));
-        started.push(database::close);
-        TemporalServer temporal = TemporalServer.find(
-                progress,
-                new TemporalPlace(
-                        Folders.create(plan.folder().resolve("temporal")),
-                        plan.port(StackPort.TEMPORAL),
-                        plan.port(StackPort.TEMPORAL_UI),
-                        plan.temporal()));
-        started.push(temporal::close);
+        TemporalPlace place = new TemporalPlace(
+                Folders.create(plan.folder().resolve("temporal")),
+                plan.port(StackPort.TEMPORAL),
+                plan.port(StackPort.TEMPORAL_UI),
+                plan.temporal());
+        DatabaseServer database;
+        TemporalServer temporal;
+        // Side by side. Closing waits for all, so that after a failure each that started is stopped.
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            var jars = CompletableFuture.runAsync(
+                    () -> List.of(Jars.ledger(), Jars.application()).forEach(jar -> Jars.unpack(jar, plan.folder())),
+                    threads);
+            var starting = CompletableFuture.supplyAsync(
+                    () -> {
+                        TemporalServer server = TemporalServer.find(progress, place);
+                        started.push(server::close);
+                        return server;
+                    },
+                    threads);
+            database = DatabaseServer.find(
+                    progress,
+                    new DatabasePlace(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true));
+            started.push(database::close);
+            temporal = starting.join();
+            jars.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
         StackSettings settings = StackSettings.of(plan, database, temporal);
         KeptAccess.save(ledgerAccess(plan.folder()), settings.ledgerSchema());
         settings.operators().save(plan.folder());
         settings.client().save(plan.folder());
         Instance ledger = new Instance(progress, settings.ledger());
         started.push(ledger::stop);
-        ledger.start();
+
         return new Services(database, temporal, settings, ledger);
     }
 

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a stack is to be.
@@ -26,9 +27,9 @@ public record StackPlan(
     /** Read by every java that starts. */
     static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
-    // Half of the processor time of a service's first minutes is spent on compiling it better than a short life pays
-    // for.
-    private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    private static final String SHORT_LIVED = Folders.lines(Home.folder().resolve(".mvn/short-lived.options")).stream()
+            .filter(line -> !line.startsWith("#"))
+            .collect(Collectors.joining(" "));
 
     /** Copies: a plan does not change under a running stack. */
     public StackPlan {

@@ -21,6 +21,9 @@ final class TemporalProcess {
             "matching.numTaskqueueReadPartitions=1",
             "matching.numTaskqueueWritePartitions=1");
 
+    /** Fewer garbage collections for more memory, up to a limit. */
+    private static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
+
     private TemporalProcess() {}
 
     static TemporalServer start(Path program, TemporalPlace place) {
@@ -30,7 +33,7 @@ final class TemporalProcess {
         Path log = place.folder().resolve("temporal.log");
         int logged = Folders.lines(log).size();
         Child child = Child.start(
-                new Child.Command("temporal", arguments(program, place, port, uiPort), Map.of(), log),
+                new Child.Command("temporal", arguments(program, place, port, uiPort), ENVIRONMENT, log),
                 Duration.ofSeconds(15));
         String address = "127.0.0.1:" + port;
         // A gRPC channel that was refused once waits for seconds before it tries again.
@@ -49,8 +52,7 @@ final class TemporalProcess {
     static List<String> arguments(Path program, TemporalPlace place, int port, int uiPort) {
         List<String> arguments = new ArrayList<>(List.of(program.toString(), "server", "start-dev"));
         arguments.addAll(List.of("--ip", "127.0.0.1", "--port", "" + port, "--log-level", "error"));
-        arguments.addAll(
-                place.withUi() ? List.of("--ui-port", "" + uiPort, "--ui-disable-news-fetch") : List.of("--headless"));
+        arguments.addAll(place.withUi() ? List.of("--ui-port", "" + uiPort) : List.of("--headless"));
         if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI) {
             arguments.addAll(List.of(
                     "--db-filename", place.folder().resolve("temporal.db").toString()));

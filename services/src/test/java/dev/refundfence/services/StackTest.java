@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +43,14 @@ class StackTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("crashes")
     void stack_leaves_no_process_whether_it_is_stopped_or_killed() throws Exception {
         FakeService.packInto(home);
+        // So that nothing is installed a second time.
+        Files.createSymbolicLink(
+                Folders.create(home.resolve(".cache")).resolve("conda-forge"),
+                Folders.create(Home.cache().resolve("conda-forge")));
         Process stopped = owner();
         List<ProcessHandle> parts = parts(stopped);
         stopped.destroy();
@@ -89,6 +96,7 @@ class StackTest {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         return new ProcessBuilder(
                         java.toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "-Drefunds.home=" + home,
