@@ -64,10 +64,11 @@
     <spotless.version>3.11.0</spotless.version>
 
     <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode</errorprone>
+    <errorprone.tests>-Xep:CheckReturnValue:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DeadException:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:EmptyCatch:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR</errorprone.tests>
     <argLine/>
     <!-- Temporal's shaded Netty loads a native library; the JDK warns of that unless it is allowed by name. -->
     <tests.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</tests.jvm>
-    <!-- Runs of many minutes: the launcher clears this where everything is to be tested. -->
+    <!-- Runs of many minutes: see docs/testing.md. -->
     <excludedGroups>long</excludedGroups>
   </properties>
 
@@ -114,35 +115,6 @@
           <configuration>
             <release>21</release>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <fork>true</fork>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
-            <!-- One argument each, so that tests can have another: NullAway reads main code only, Error Prone reads both. -->
-            <compilerArgument>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compilerArgument>
-            <testCompilerArgument>${errorprone} -Xep:NullAway:OFF</testCompilerArgument>
-            <compilerArgs>
-              <!-- Left out of "all": processing (says only that JUnit's annotations have no processor), classfile (speaks of
-                   annotations missing from other people's jars) and path (of a jar that another's manifest names in vain). -->
-              <arg>-Xlint:all,-processing,-classfile,-path</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- Error Prone reads the compiler's own classes, which the JDK opens only on request. -->
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -167,87 +139,160 @@
         </plugin>
       </plugins>
     </pluginManagement>
-
-    <plugins>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jdk</id>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[21,)</version>
-                  <message>Maven itself must run on a JDK 21 or newer (the code generator is built for it). Either call ./refunds, which finds one, or type: JAVA_HOME=/path/to/a/newer/jdk mvn verify</message>
-                </requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>${spotless.version}</version>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/*/java/**/*.java</include>
-              <include>main/java/**/*.java</include>
-              <include>test/java/**/*.java</include>
-            </includes>
-            <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <!-- Checks and never rewrites: the build does not change sources. `mvn spotless:apply` does. -->
-          <execution><goals><goal>check</goal></goals><phase>validate</phase></execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>dependency-analysis</id>
-            <goals><goal>analyze-only</goal></goals>
-            <phase>verify</phase>
-            <configuration>
-              <failOnWarning>true</failOnWarning>
-              <ignoreNonCompile>true</ignoreNonCompile>
-              <!-- Bundles: they are named in a pom to bring others, so bytecode never shows their use. -->
-              <ignoredDependencies>
-                <dependency>org.springframework.boot:*</dependency>
-                <dependency>org.springframework:*</dependency>
-                <dependency>org.junit.jupiter:*</dependency>
-                <dependency>org.testcontainers:*</dependency>
-                <dependency>io.temporal:*</dependency>
-                <!-- What Temporal's own API is written in; its version is Temporal's business. -->
-                <dependency>io.grpc:*</dependency>
-                <dependency>com.google.protobuf:*</dependency>
-              </ignoredDependencies>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.14</version>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals><goal>prepare-agent</goal></goals>
-            <configuration>
-              <!-- The model search visits millions of states in test code: counting its lines made it four times slower. -->
-              <excludes><exclude>dev.refundfence.model.*</exclude></excludes>
-            </configuration>
-          </execution>
-          <execution><id>report</id><goals><goal>report</goal></goals><phase>verify</phase></execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- -Dquick, the build of somebody who only runs the product. Unbound and not skipped: a skipped plugin is still downloaded. -->
+      <id>quick</id>
+      <activation><property><name>quick</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions><execution><id>default-testResources</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- Every other build. -->
+      <id>checks</id>
+      <activation><property><name>!quick</name></property></activation>
+      <modules>
+        <module>test-runner</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Runs inside Maven's JVM, which warms up once; .mvn/jvm.config opens the compiler's classes to Error Prone. -->
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+              <!-- Main code gets every check. Tests get those that find a test which cannot fail. -->
+              <compilerArgument>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compilerArgument>
+              <testCompilerArgument>${errorprone} -XepDisableAllChecks ${errorprone.tests}</testCompilerArgument>
+              <compilerArgs>
+                <!-- Left out of "all": processing (says only that JUnit's annotations have no processor), classfile (speaks of
+                     annotations missing from other people's jars) and path (of a jar that another's manifest names in vain). -->
+                <arg>-Xlint:all,-processing,-classfile,-path</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jdk</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[21,)</version>
+                      <message>Maven itself must run on a JDK 21 or newer (the code generator is built for it). Either call ./refunds, which finds one, or type: JAVA_HOME=/path/to/a/newer/jdk mvn verify</message>
+                    </requireJavaVersion>
+                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>${spotless.version}</version>
+            <configuration>
+              <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                  <include>main/java/**/*.java</include>
+                  <include>test/java/**/*.java</include>
+                </includes>
+                <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions>
+              <!-- Checks and never rewrites: the build does not change sources. `mvn spotless:apply` does. -->
+              <execution><goals><goal>check</goal></goals><phase>validate</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Read by the test runner. -->
+                <id>test-classpath</id>
+                <goals><goal>build-classpath</goal></goals>
+                <phase>package</phase>
+                <configuration><outputFile>${project.build.directory}/test-classpath.txt</outputFile></configuration>
+              </execution>
+              <execution>
+                <id>dependency-analysis</id>
+                <goals><goal>analyze-only</goal></goals>
+                <phase>verify</phase>
+                <configuration>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                  <!-- Bundles: they are named in a pom to bring others, so bytecode never shows their use. -->
+                  <ignoredDependencies>
+                    <dependency>org.springframework.boot:*</dependency>
+                    <dependency>org.springframework:*</dependency>
+                    <dependency>org.junit.jupiter:*</dependency>
+                    <dependency>org.testcontainers:*</dependency>
+                    <dependency>io.temporal:*</dependency>
+                    <!-- What Temporal's own API is written in; its version is Temporal's business. -->
+                    <dependency>io.grpc:*</dependency>
+                    <dependency>com.google.protobuf:*</dependency>
+                  </ignoredDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- mvn -Pcoverage verify -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <!-- The model search visits millions of states in test code: counting its lines made it four times slower. -->
+                  <excludes><exclude>dev.refundfence.model.*</exclude></excludes>
+                </configuration>
+              </execution>
+              <execution><id>report</id><goals><goal>report</goal></goals><phase>verify</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -2,6 +2,7 @@ package dev.refundfence.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.util.Durations;
 import dev.refundfence.services.TemporalServer;
@@ -31,6 +32,7 @@ class TemporalCheckTest {
     @Test
     @Tag("service")
     void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(TemporalServer.shared().address())
                 .build());

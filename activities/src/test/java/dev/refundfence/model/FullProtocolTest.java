@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The protocol with all its guards. Each configuration is a search of its own; two run at a time. */
@@ -15,12 +16,23 @@ class FullProtocolTest {
     private static final int WORKERS = Math.min(2, Runtime.getRuntime().availableProcessors());
 
     @Test
-    void nothing_forbidden_happens_in_any_configuration() throws Exception {
+    void nothing_forbidden_happens_with_any_one_fault() throws Exception {
+        search(List.of(new Configurations.Group("each contract, each fault alone", Configurations.singles())));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nothing_forbidden_happens_with_any_two_faults() throws Exception {
+        search(Configurations.groups());
+    }
+
+    private static void search(List<Configurations.Group> groups) throws Exception {
         long started = System.nanoTime();
         long states = 0;
         List<String> complaints = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(WORKERS)) {
-            for (Configurations.Group group : Configurations.groups()) {
+            for (Configurations.Group group : groups) {
                 List<Checked> checked = check(group, pool);
                 states += report(group, checked);
                 checked.stream()

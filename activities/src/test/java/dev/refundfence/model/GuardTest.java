@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -41,6 +42,8 @@ class GuardTest {
 
     @ParameterizedTest
     @MethodSource("keptForPromise")
+    @Tag("long")
+    @Tag("model")
     void a_guard_that_is_kept_for_a_promise_is_not_needed_for_safety(Guard guard) {
         List<Setting> settings = new ArrayList<>(Configurations.singles());
         settings.add(guard.where.setting());

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 
 /** The page docs/fencing-guards.md, written from {@link Guard} and from the stories that the search finds. */
 final class GuardsPage {
-    static final String REWRITE =
-            "mvn -pl activities -am test -Dtest=GuardsPageTest -Dsurefire.failIfNoSpecifiedTests=false -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test GuardsPageTest -Drefunds.rewrite-docs=true";
 
     private GuardsPage() {}
 

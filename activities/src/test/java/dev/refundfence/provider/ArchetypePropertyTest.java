@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,15 +33,25 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ArchetypePropertyTest {
 
-    private static final int REFUNDS = 1_000;
-
     @ParameterizedTest
     @EnumSource
     void no_refund_is_paid_twice_or_goes_on_for_ever(Archetype kind) {
+        play(kind, 40);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    @Tag("model")
+    void none_of_a_thousand_refunds_is_paid_twice_or_goes_on_for_ever(Archetype kind) {
+        play(kind, 1_000);
+    }
+
+    private static void play(Archetype kind, int refunds) {
         long seed = Long.getLong("refunds.seed", System.nanoTime());
         System.out.println(kind + ": refunds by seed " + seed);
         Random random = new Random(seed);
-        for (int refund = 0; refund < REFUNDS; refund++) {
+        for (int refund = 0; refund < refunds; refund++) {
             Walk walk = new Walk(kind.contract(), random);
             try {
                 walk.toTheEnd();

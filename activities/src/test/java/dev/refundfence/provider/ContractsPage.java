@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 /** The text of {@code docs/provider-contracts.md}: the contracts that ship, and what the kinds of provider come to after a lost reply. */
 final class ContractsPage {
 
-    static final String REWRITE =
-            "mvn -pl activities -am test -Dtest=ContractsPageTest -Dsurefire.failIfNoSpecifiedTests=false -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test ContractsPageTest -Drefunds.rewrite-docs=true";
 
     private ContractsPage() {}
 

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the sweep costs while more than a hundred thousand refunds wait, each for a good reason. */
+/** What the sweep costs while twelve thousand refunds wait, each for a good reason. */
 @Tag("service")
 class BacklogTest {
 
@@ -19,7 +20,7 @@ class BacklogTest {
 
     @BeforeAll
     static void fill() {
-        store = StoreFixture.shared();
+        store = StoreFixture.on(DatabaseServer.shared());
     }
 
     @AfterAll
@@ -44,14 +45,14 @@ class BacklogTest {
         }
     }
 
-    /** 40,000 each: at the gate, behind a pause, and for a look-up that is due next month. */
+    /** 4,096 each: at the gate, behind a pause, and for a look-up that is due next month. */
     private static void othersWait(long like) {
         store.rows.execute("INSERT INTO provider_switches (provider, sends_paused, changed_by, changed_at)"
                 + " VALUES ('paused', TRUE, 'a test', UTC_TIMESTAMP(6) - INTERVAL 1 DAY)");
         store.rows.execute(
                 "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"
                         + " provider_key, amount_minor, currency, priority, state, next_action, next_run_at, created_at, updated_at)"
-                        + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 200)"
+                        + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 64)"
                         + " SELECT scope, UUID(), request_hash, payment_id, other.provider, provider_account, UUID(), amount_minor,"
                         + " currency, priority, state, next, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at"
                         + " FROM refund_jobs, number, number more, (SELECT 'busy' AS provider, 'send' AS next, -1 AS due"

@@ -18,7 +18,7 @@ class DatabaseCheckTest {
 
     @BeforeAll
     static void migrate() {
-        store = StoreFixture.shared();
+        store = StoreFixture.on(DatabaseServer.shared());
     }
 
     @AfterAll

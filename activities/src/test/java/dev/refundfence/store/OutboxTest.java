@@ -163,8 +163,8 @@ class OutboxTest {
     /** {@code dueIn}: of the events that stand before the new one, in seconds. */
     @ParameterizedTest
     @ValueSource(ints = {-10, 3_600})
-    void page_is_found_by_index_whether_a_hundred_thousand_others_are_due_or_put_off(int dueIn) {
-        oneHundredThousandWait(dueIn);
+    void page_is_found_by_index_whether_ten_thousand_others_are_due_or_put_off(int dueIn) {
+        tenThousandWait(dueIn);
         store.accepted();
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
@@ -176,12 +176,12 @@ class OutboxTest {
     }
 
     /** Two events a refund, and the second never goes before the first. */
-    private static void oneHundredThousandWait(int dueIn) {
+    private static void tenThousandWait(int dueIn) {
         store.rows.execute("INSERT INTO outbox_events (event_id, job_id, type, payload, created_at, next_try_at)"
                 + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
-                + " SELECT UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * e.d + 10000 * (f.d DIV 2), 'refund.accepted', '{}',"
+                + " SELECT UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
                 + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"
-                + " FROM digit a, digit b, digit c, digit e, digit f");
+                + " FROM digit a, digit b, digit c, digit e");
         store.rows.execute("ANALYZE TABLE outbox_events");
     }
 

@@ -84,7 +84,8 @@ class ResolutionTest {
         Proposal.Moved moved = new Proposal.Moved("pr-" + review.jobId(), 1_000L);
         Proposal.Grounds seen = new Proposal.Grounds("ticket 7", "seen at the provider");
         store.resolutions.applyAlone(new Proposal(review, Resolution.CONFIRM_SUCCEEDED, seen, moved, "ann"));
-        assertThat(store.rows.lastEvent(review.jobId())).contains("\"amount_minor\": 1500", "\"moved_minor\": 1000");
+        assertThat(store.rows.lastEvent(review.jobId()))
+                .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
         RefundKey key = StoredRefund.key(store.rows.job(review.jobId()));
         assertThat(new Refunds(store.transactions).find(key).movedMinor()).isEqualTo(1_000);
     }

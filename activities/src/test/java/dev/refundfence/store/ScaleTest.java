@@ -11,6 +11,7 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.schema.DefaultSchema;
+import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ class ScaleTest {
 
     @BeforeAll
     static void fill() {
-        store = StoreFixture.shared();
+        store = StoreFixture.on(DatabaseServer.shared());
         new DatabaseChecks(store.transactions, store.login()).run();
         Fence fence = store.sending();
         store.receipts.store(StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence)));
@@ -133,11 +134,21 @@ class ScaleTest {
         far.writeBacks.complete(fence, new Decision.Complete("pr-" + job), store.rows.unread(job));
     }
 
+    /** MySQL 9.6 estimates a range without regard to LIMIT, so such a query is run and its reads are counted. */
+    private static boolean stopsAtItsLimit(String statement) {
+        if (!statement.matches("(?is)select .* limit .*")) {
+            return false;
+        }
+        long before = far.rows.rowsRead();
+        far.transactions.read(sql -> sql.fetch(statement));
+        return far.rows.rowsRead() - before <= FEW;
+    }
+
     private static List<String> longWays(String statement) {
         List<String> ways = new ArrayList<>();
         for (Record step : store.transactions.read(sql -> sql.fetch("EXPLAIN FORMAT=TRADITIONAL " + statement))) {
             Long rows = step.get("rows", Long.class);
-            if (rows != null && rows > FEW) {
+            if (rows != null && rows > FEW && !stopsAtItsLimit(statement)) {
                 ways.add("%d rows of %s (%s) for %s".formatted(rows, step.get("table"), step.get("type"), statement));
             }
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.services.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ class SchemaTest {
 
     @BeforeAll
     static void migrate() {
-        store = StoreFixture.shared();
+        store = StoreFixture.on(DatabaseServer.shared());
     }
 
     @AfterAll

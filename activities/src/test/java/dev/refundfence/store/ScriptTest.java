@@ -29,23 +29,31 @@ class ScriptTest {
 
     @Test
     void mysql_answers_as_the_model_does() {
-        play(DatabaseServer.shared(), 700, Script::of);
+        play(DatabaseServer.shared(), 60, Script::of);
     }
 
     @Test
     void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
-        play(DatabaseServer.shared(), 400, Script::concurrent);
+        play(DatabaseServer.shared(), 30, Script::concurrent);
     }
 
     @Test
     void mariadb_answers_as_the_model_does() {
-        play(DatabaseServer.sharedEmbedded(), 200, Script::of);
+        play(DatabaseServer.sharedEmbedded(), 20, Script::of);
     }
 
     @Test
     @Tag("long")
-    void both_answer_as_the_model_does_in_thousands_of_stories() {
-        play(DatabaseServer.shared(), 1_500, Script::of);
+    @Tag("model")
+    void mysql_answers_as_the_model_does_in_thousands_of_stories() {
+        play(DatabaseServer.shared(), 2_200, Script::of);
+        play(DatabaseServer.shared(), 400, Script::concurrent);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("mariadb")
+    void mariadb_answers_as_the_model_does_in_thousands_of_stories() {
         play(DatabaseServer.sharedEmbedded(), 1_500, Script::of);
         play(DatabaseServer.sharedEmbedded(), 400, Script::concurrent);
     }

@@ -33,14 +33,17 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.refund.Seen;
+import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jooq.impl.DSL;
 
 /** A migrated schema of its own, the store over it as the application's user, and the short words that the tests are written in. */
 public final class StoreFixture implements AutoCloseable {
@@ -57,6 +60,10 @@ public final class StoreFixture implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static Supplier<DatabaseServer> usual = DatabaseServer::shared;
 
+    // Emptying a schema is several times faster than migrating a new one.
+    private static final Map<DatabaseServer, SchemaAccess> SPARE = new ConcurrentHashMap<>();
+
+    private boolean reusable;
     final DatabaseServer server;
     final SchemaAccess access;
     public final HikariDataSource pool;
@@ -91,8 +98,24 @@ public final class StoreFixture implements AutoCloseable {
         resolutions = new Resolutions(transactions, StoreFixture::contract);
     }
 
+    /** Over empty tables. A test that changes tables or rights takes {@link #on} instead: this schema is used again after {@link #close}. */
     public static StoreFixture shared() {
-        return on(usual.get());
+        DatabaseServer server = usual.get();
+        SchemaAccess spare = SPARE.remove(server);
+        StoreFixture store = spare == null
+                ? on(server)
+                : new StoreFixture(server, emptied(spare), Databases.pool(login(spare), "tests", 24));
+        store.reusable = true;
+        return store;
+    }
+
+    private static SchemaAccess emptied(SchemaAccess access) {
+        try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
+            DefaultSchema.DEFAULT_SCHEMA
+                    .getTables()
+                    .forEach(table -> owner.truncate(table).execute());
+        }
+        return access;
     }
 
     /** From now on {@link #shared} is there: the same tests run on each kind of server. */
@@ -281,5 +304,9 @@ public final class StoreFixture implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
+        if (reusable) {
+            reusable = false;
+            SPARE.put(server, access);
+        }
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
  * {@code DatabaseCheckTest} and {@code CostTest} ask for).
  */
 @Tag("long")
+@Tag("mariadb")
 @Tag("service")
 class StoreOnMariaDbTest {
     @BeforeAll

@@ -26,11 +26,12 @@ public final class TestLedger implements Addressed, AutoCloseable {
     /** Every test's caller signs with it: who may see what is decided by the scope. */
     public static final String SECRET = "the secret of all callers in tests";
 
-    // More than all tests of one run have callers.
-    private static final int MAX_SCOPES = 1_000;
+    // More than any ledger has callers in tests. Spring's time to bind clients grows with the square of their number.
+    private static final int CLIENTS = 120;
 
     private static final AtomicLong SCOPES = new AtomicLong();
 
+    private final AtomicLong clients = new AtomicLong();
     private final SchemaAccess schema;
     private final ConfigurableApplicationContext context;
 
@@ -61,7 +62,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
 
     private static void clients(List<String> settings) {
         if (settings.stream().noneMatch(setting -> setting.startsWith("--ledger.clients"))) {
-            IntStream.rangeClosed(1, MAX_SCOPES)
+            IntStream.rangeClosed(1, CLIENTS)
                     .mapToObj(i -> "--ledger.clients.client-" + i + ".secrets=" + SECRET)
                     .forEach(settings::add);
         }
@@ -83,9 +84,18 @@ public final class TestLedger implements Addressed, AutoCloseable {
                 "--logging.level.root=warn");
     }
 
-    /** A caller that nobody else is. */
+    /** A client of this ledger that no other test uses. */
+    public String freshClient() {
+        long number = clients.incrementAndGet();
+        if (number > CLIENTS) {
+            throw new IllegalStateException("all clients are in use: raise TestLedger.CLIENTS");
+        }
+        return "client-" + number;
+    }
+
+    /** A scope that no other test uses, for tests that need no HTTP. */
     public static String freshScope() {
-        return "client-" + SCOPES.incrementAndGet();
+        return "scope-" + SCOPES.incrementAndGet();
     }
 
     public SchemaAccess schema() {
@@ -126,7 +136,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return URI.create("http://127.0.0.1:" + port("local.management.port") + path);
     }
 
-    String setting(String key) {
+    public String setting(String key) {
         return context.getEnvironment().getRequiredProperty(key);
     }
 

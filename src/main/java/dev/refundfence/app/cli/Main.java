@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nDone by the launcher itself:%n",
         footer = {
-            "  test [--fast|--all]  the whole test suite; --fast what needs no service, --all the long runs too",
+            "  test [--fast|--all]  the tests, within ten minutes; --fast what needs no service, --all the long runs too",
             "  build                builds what changed, and nothing else",
             "",
             "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there.",

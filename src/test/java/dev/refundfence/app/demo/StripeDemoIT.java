@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration's refunds and its whole fault programme, with Stripe in the ledger's place as its documentation has it. */
 @Tag("service")
+@Tag("long")
+@Tag("stripe")
 class StripeDemoIT {
 
     private static final int REFUNDS = 60;

@@ -50,30 +50,46 @@ class LauncherTest {
     }
 
     @Test
-    void test_run_names_what_failed_and_ends_with_the_sums(@TempDir Path home) throws Exception {
-        Path maven = Files.createDirectories(home.resolve("bin")).resolve("mvn");
-        Files.writeString(maven, """
-                #!/bin/sh
-                mkdir -p "$HOUSE/module/target/surefire-reports"
-                cat >"$HOUSE/module/target/surefire-reports/TEST-Some.xml" <<'XML'
-                <testsuite name="Some" time="0.1" tests="3" errors="0" skipped="1" failures="1">
-                  <testcase name="holds" classname="a.Some" time="0.1"/>
-                  <testcase name="breaks" classname="a.Some"><failure message="expected: 1&#10; but was: 2">...</failure></testcase>
-                  <testcase name="waits" classname="a.Some"><skipped/></testcase>
-                </testsuite>
-                XML
-                """);
+    void builds_again_only_after_a_change_and_a_deleted_file_is_one(@TempDir Path home) throws Exception {
+        Path source = project(
+                home,
+                "mkdir -p src/target ledger/target; touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar");
+
+        assertThat(in(home, "build")).contains("building").endsWith("exit 0");
+        assertThat(in(home, "build")).doesNotContain("building");
+        Files.delete(source);
+        assertThat(in(home, "build")).contains("building");
+    }
+
+    @Test
+    void classes_of_a_users_build_are_compiled_again_with_the_checkers_and_a_finding_fails_the_run(@TempDir Path home)
+            throws Exception {
+        project(home, """
+        case "$*" in
+          *-Dquick*) mkdir -p src/target/classes ;;
+          *) [ -d src/target/classes ] || { echo '[ERROR] NullAway'; exit 1; } ;;
+        esac
+        """);
+
+        assertThat(in(home, "build")).endsWith("exit 0");
+        assertThat(in(home, "test")).contains("NullAway").endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
+    }
+
+    /** The launcher, a script in Maven's place, and one source file, which is returned. */
+    private static Path project(Path home, String script) throws IOException {
+        Path maven =
+                Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("mvn"), "#!/bin/sh\n" + script);
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         Files.copy(LAUNCHER, home.resolve("refunds"));
-        ProcessBuilder run = new ProcessBuilder("sh", home.resolve("refunds").toString(), "test");
-        run.environment().put("HOUSE", home.toString());
-        run.environment().compute("PATH", (name, path) -> maven.getParent() + ":" + path);
+        return Files.createFile(
+                Files.createDirectories(home.resolve("src/main")).resolve("A.java"));
+    }
 
+    private static String in(Path home, String command) throws Exception {
+        ProcessBuilder run = new ProcessBuilder("sh", "refunds", command).directory(home.toFile());
+        run.environment().compute("PATH", (name, path) -> home.resolve("bin") + ":" + path);
         Process launcher = run.redirectErrorStream(true).start();
-
-        assertThat(text(launcher))
-                .endsWith("failed: a.Some#breaks: expected: 1  but was: 2\n1 passed, 1 failed, 1 skipped\n");
-        assertThat(launcher.waitFor()).isEqualTo(1);
+        return text(launcher) + "exit " + launcher.waitFor();
     }
 
     private static Process run(String... arguments) throws IOException {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.house.JavaFiles.Method;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,19 +151,14 @@ class TidyTest {
     }
 
     private static List<Path> files(Predicate<Path> which) {
-        try (Stream<Path> all = Files.walk(HOME)) {
-            return all.filter(Files::isRegularFile)
-                    .filter(TidyTest::isOurs)
-                    .filter(which)
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return filesIn(HOME).filter(which).sorted().toList();
     }
 
-    private static boolean isOurs(Path file) {
-        String path = "/" + HOME.relativize(file);
-        return !path.contains("/target/") && !path.contains("/.cache/") && !path.contains("/.git/");
+    /** Does not enter what runs make: other tests delete files there meanwhile. */
+    private static Stream<Path> filesIn(Path folder) {
+        return Stream.of(folder.toFile().list())
+                .filter(name -> !Set.of("target", ".cache", ".git").contains(name))
+                .map(folder::resolve)
+                .flatMap(path -> Files.isDirectory(path) ? filesIn(path) : Stream.of(path));
     }
 }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
  * says and never fails. Another seed: {@code -Drefunds.seed=N}.
  */
 @Tag("service")
+@Tag("long")
+@Tag("files")
 class AnyRequestTest {
 
     private static final String SEED = System.getProperty("refunds.seed", "20261217");

@@ -3,6 +3,9 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.services.DatabaseServer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class IntakeRaceTest {
 
-    private static final int ROUNDS = 100;
+    private static final int ROUNDS = 10;
     private static OrdersHouse house;
     private static OrdersCaller shop;
 
@@ -40,33 +43,40 @@ class IntakeRaceTest {
 
     @Test
     void of_two_refunds_that_do_not_fit_together_one_is_accepted_each_time() {
-        for (int round = 0; round < ROUNDS; round++) {
-            String pay = "two-" + round;
-            shop.pay(pay, 100);
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::twoThatDoNotFit);
+    }
 
-            assertThat(atOnce(2, n -> () -> shop.refund(pay + "-" + n, pay, 60).brief()))
-                    .isEqualTo(Map.of("201 ready", 1L, "422 exceeds_refundable", 1L));
-            assertThat(reserved(pay)).isEqualTo(60);
-        }
+    private static void twoThatDoNotFit(int round) {
+        String pay = "two-" + round;
+        shop.pay(pay, 100);
+
+        assertThat(atOnce(2, n -> () -> shop.refund(pay + "-" + n, pay, 60).brief()))
+                .isEqualTo(Map.of("201 ready", 1L, "422 exceeds_refundable", 1L));
+        assertThat(reserved(pay)).isEqualTo(60);
     }
 
     @Test
     void equal_parts_with_keys_of_their_own_are_as_many_refunds_each_time() {
-        for (int round = 0; round < ROUNDS; round++) {
-            String pay = "three-" + round;
-            shop.pay(pay, 100);
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::equalParts);
+    }
 
-            assertThat(atOnce(3, n -> () -> shop.refund(pay + "-" + n, pay, 10).brief()))
-                    .isEqualTo(Map.of("201 ready", 3L));
-            assertThat(reserved(pay)).isEqualTo(30);
-        }
+    private static void equalParts(int round) {
+        String pay = "three-" + round;
+        shop.pay(pay, 100);
+
+        assertThat(atOnce(3, n -> () -> shop.refund(pay + "-" + n, pay, 10).brief()))
+                .isEqualTo(Map.of("201 ready", 3L));
+        assertThat(reserved(pay)).isEqualTo(30);
     }
 
     @Test
     void of_many_identical_requests_one_is_taken_and_all_others_hear_its_answer() {
         shop.pay("one", 100);
 
-        assertThat(atOnce(200, n -> () -> shop.refund("one", "one", 60).brief()))
+        assertThat(atOnce(
+                        200,
+                        n -> () -> OrdersCaller.despiteOverload(() -> shop.refund("one", "one", 60))
+                                .brief()))
                 .isEqualTo(Map.of("201 ready", 1L, "200 ready", 199L));
         assertThat(reserved("one")).isEqualTo(60);
         assertThat(house.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
@@ -75,23 +85,55 @@ class IntakeRaceTest {
 
     @Test
     void of_refunds_that_many_ask_for_and_take_back_none_is_lost_to_a_deadlock() {
-        for (int round = 0; round < ROUNDS; round++) {
-            String pay = "back-" + round;
-            shop.pay(pay, 100);
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::askAndCancel);
+    }
 
-            Map<String, Long> answers = atOnce(40, n -> () -> {
-                String key = pay + "-" + n % 5;
-                return n / 5 % 2 == 0
-                        ? shop.refund(key, pay, 40).brief()
-                        : shop.post("/v1/refunds/" + key + "/cancel", null, "").brief();
-            });
+    private static void askAndCancel(int round) {
+        String pay = "back-" + round;
+        shop.pay(pay, 100);
 
-            assertThat(answers).doesNotContainKey("503 database_unavailable");
-            assertThat(reserved(pay))
-                    .isEqualTo(40
-                            * house.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '"
-                                    + pay + "'"));
+        Map<String, Long> answers = atOnce(40, n -> () -> {
+            String key = pay + "-" + n % 5;
+            return n / 5 % 2 == 0
+                    ? shop.refund(key, pay, 40).brief()
+                    : shop.post("/v1/refunds/" + key + "/cancel", null, "").brief();
+        });
+
+        assertThat(answers).doesNotContainKey("503 database_unavailable");
+        assertThat(reserved(pay))
+                .isEqualTo(40
+                        * house.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '" + pay
+                                + "'"));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("files")
+    void races_end_the_same_in_many_more_rounds() {
+        for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
+            twoThatDoNotFit(round);
+            equalParts(round);
+            askAndCancel(round);
         }
+    }
+
+    @Test
+    void caller_who_gets_no_connection_is_told_so_and_may_ask_again() throws SQLException {
+        shop.pay("full", 100);
+        List<Connection> held = new ArrayList<>();
+        try {
+            while (held.size() < house.pool.getMaximumPoolSize()) {
+                held.add(house.pool.getConnection());
+            }
+            var said = shop.refund("full", "full", 60);
+            assertThat(said.brief()).isEqualTo("503 database_unavailable");
+            assertThat(said.text("detail")).startsWith("all database connections are in use");
+        } finally {
+            for (Connection connection : held) {
+                connection.close();
+            }
+        }
+        assertThat(shop.refund("full", "full", 60).brief()).isEqualTo("201 ready");
     }
 
     private static long reserved(String payment) {

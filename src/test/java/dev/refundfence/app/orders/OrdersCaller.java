@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,6 +37,18 @@ public record OrdersCaller(String url, String client, String secret) {
 
     public Said refund(String key, String payment, long minor) {
         return post("/v1/refunds", key, refundBody(payment, minor, "TWD"));
+    }
+
+    /** Asks again while the answer is that all connections are in use, three times at most. Any other 503 is returned. */
+    public static Said despiteOverload(Supplier<Said> request) {
+        Said said = request.get();
+        for (int again = 0;
+                again < 3 && said.text("detail").startsWith("all database connections are in use");
+                again++) {
+            System.out.println("asking again after " + said.raw().body());
+            said = request.get();
+        }
+        return said;
     }
 
     public static String refundBody(String payment, long minor, String currency) {

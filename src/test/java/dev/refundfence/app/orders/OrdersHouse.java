@@ -57,7 +57,7 @@ final class OrdersHouse implements AutoCloseable {
     volatile Runnable onceDecided = () -> {};
 
     final JdbcClient sql;
-    private final HikariDataSource pool;
+    final HikariDataSource pool;
     private final ConfigurableApplicationContext context;
 
     // No @Configuration: the whole application would find it beside its own and have no Temporal.

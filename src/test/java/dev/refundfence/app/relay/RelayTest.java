@@ -119,9 +119,18 @@ class RelayTest {
     }
 
     @Test
-    void two_instances_tell_thousands_of_events_each_refunds_in_order_and_none_at_the_same_time()
-            throws InterruptedException {
-        int refunds = 1_000;
+    void two_instances_tell_each_refunds_events_in_order_and_none_at_the_same_time() throws InterruptedException {
+        twoInstancesTell(200);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("files")
+    void two_instances_tell_thousands_of_events_in_order() throws InterruptedException {
+        twoInstancesTell(1_000);
+    }
+
+    private void twoInstancesTell(int refunds) throws InterruptedException {
         int events = 3;
         Set<String> refused = ConcurrentHashMap.newKeySet();
         receiver.manner = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);

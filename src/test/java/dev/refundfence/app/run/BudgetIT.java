@@ -1,6 +1,7 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.services.Instance;
@@ -24,9 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two instances, one budget, and a backlog: what arrives at the ledger, counted there. */
 @Tag("service")
 @Tag("long")
+@Tag("instances")
 class BudgetIT {
 
-    private static final int BACKLOG = 2_000;
+    private static final int BACKLOG = Integer.getInteger("budget.backlog", 2_000);
     private static final int BUDGET = 20;
     private static final int CALLERS = 8;
 
@@ -67,6 +69,7 @@ class BudgetIT {
     }
 
     @Test
+    @Tag("full-size-only") // Calls per refund say little of a small backlog.
     void provider_that_stood_still_is_not_stormed_when_it_is_back() {
         int refunds = 1_000;
         backlog("still", refunds);
@@ -85,6 +88,7 @@ class BudgetIT {
 
     @Test
     void backlog_that_is_let_go_reaches_the_ledger_at_its_budget_and_no_faster() {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         backlog("many", BACKLOG);
         shop.comesToRest();
 

@@ -25,11 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every fault at every place of every step, with two real processes of the application, and a few of them in each run: {@code
- * -Dcrash.cells=40} runs so many, {@code -Dcrash.seed=7} those of an earlier run, {@code -Dcrash.only='complete.*STALL'} those whose line has
+ * Every fault at every place of every step, with two real processes of the application. {@code
+ * -Dcrash.cells=40} runs so many, {@code -Dcrash.seed=7} with it those of an earlier run, {@code -Dcrash.only='complete.*STALL'} those whose line has
  * that.
  */
 @Tag("service")
+@Tag("long")
+@Tag("crashes")
 class CrashIT {
 
     private static final double CALLS_PER_SECOND = 100;
@@ -76,21 +78,18 @@ class CrashIT {
     }
 
     @Test
-    void some_faults_at_some_places_lose_nothing_and_pay_nothing_twice() {
-        long seed = Long.getLong("crash.seed", System.nanoTime());
-        System.out.println("crash.seed=" + seed);
-        List<Cell> cells = new ArrayList<>(cells());
-        // A minute each: only for those who name them.
-        cells.removeIf(cell -> cell.kind() == Kind.STALL && ONLY.pattern().isEmpty());
-        Collections.shuffle(cells, new Random(seed));
-
-        run(cells.subList(0, Math.min(cells.size(), Integer.getInteger("crash.cells", 3))));
-    }
-
-    @Test
-    @Tag("long")
     void every_fault_at_every_place_loses_nothing_and_pays_nothing_twice() {
-        run(cells());
+        List<Cell> cells = new ArrayList<>(cells());
+        Integer sample = Integer.getInteger("crash.cells");
+        if (sample != null) {
+            long seed = Long.getLong("crash.seed", System.nanoTime());
+            System.out.println("crash.seed=" + seed);
+            // A minute each: only for those who name them.
+            cells.removeIf(cell -> cell.kind() == Kind.STALL && ONLY.pattern().isEmpty());
+            Collections.shuffle(cells, new Random(seed));
+            cells = cells.subList(0, Math.min(cells.size(), sample));
+        }
+        run(cells);
     }
 
     private List<Cell> cells() {

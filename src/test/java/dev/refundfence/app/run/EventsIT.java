@@ -6,28 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandHouse;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.http.webhook.Receiver;
-import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackPlan;
 import dev.refundfence.workflow.contract.RefundOrder;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Events of refunds on their way from a whole application to a receiver that fails, and to one that sees the application killed. */
 @Tag("service")
+@Tag("shared-stack")
+// Late: the application that it restarts is slow until it has warmed up again.
+@Order(Integer.MAX_VALUE - 1)
 class EventsIT {
 
     private static final String SCOPE = "told-shop";
-
-    @TempDir
-    private static Path home;
 
     private static Receiver receiver;
     private static Stack stack;
@@ -35,23 +32,26 @@ class EventsIT {
     private static CommandHouse house;
 
     @BeforeAll
-    static void start() throws IOException {
-        receiver = Receiver.open();
-        stack = Stack.start(
-                Progress.to(System.out),
-                StackPlan.passing(home.resolve(".cache/stack"))
-                        .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + receiver.address())
-                        .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET));
+    static void start() {
+        receiver = SharedStack.RECEIVER;
+        stack = SharedStack.STACK;
         shop = Shop.at(stack, SCOPE);
-        house = new CommandHouse(home, stack.addresses());
+        house = new CommandHouse(SharedStack.HOME, stack.addresses());
+    }
+
+    /** The receiver's failures must meet no other test's events. */
+    @BeforeEach
+    void awaitEarlierEvents() {
+        shop.comesToRest();
+        shop.runsOut("events that wait", shop::waitingEvents);
     }
 
     @AfterAll
     static void stop() {
         house.close();
         shop.close();
-        stack.close();
-        receiver.close();
+
+        receiver.manner = Receiver.status(204);
     }
 
     @Test

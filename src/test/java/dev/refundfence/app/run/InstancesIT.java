@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two processes of the application side by side, under load. */
 @Tag("service")
 @Tag("long")
+@Tag("instances")
 class InstancesIT {
 
     private static final double CALLS_PER_SECOND = 100;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.services.SharedStack;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.Cancellation;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** One refund after another through the whole house: application and ledger as processes of their own, a real database and Temporal. */
 @Tag("service")
+@Tag("shared-stack")
 class LostReplyIT {
 
     private static final String SCOPE = "it-shop";
@@ -226,12 +226,10 @@ class LostReplyIT {
         }
     }
 
-    /** A caller who hears 503 asks again, as the answer says: once here, and the printed counts tell it. */
     private static String statusOf(OrdersCaller http) {
-        int status = http.refund("both-1", "pay-both", 400).status();
-        return status == 503
-                ? "HTTP " + http.refund("both-1", "pay-both", 400).status() + " after a 503"
-                : "HTTP " + status;
+        var said = OrdersCaller.despiteOverload(() -> http.refund("both-1", "pay-both", 400));
+        assertThat(said.status()).as(said.raw().body()).isIn(200, 201);
+        return "HTTP " + said.status();
     }
 
     private static String heard(Future<String> answer) {

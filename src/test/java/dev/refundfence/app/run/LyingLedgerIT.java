@@ -2,7 +2,6 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.services.SharedStack;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * entries say has moved, and what our books say; or with a person who is told why.
  */
 @Tag("service")
+@Tag("shared-stack")
 class LyingLedgerIT {
 
     private static final String SCOPE = "it-misled";

@@ -2,9 +2,9 @@ package dev.refundfence.app.run;
 
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.cli.CommandHouse;
-import dev.refundfence.services.SharedStack;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator does on the command line, ours or Temporal's, seen from the refunds. */
 @Tag("service")
+@Tag("shared-stack")
 class OperateIT {
 
     private static Stack stack;
@@ -58,6 +59,7 @@ class OperateIT {
 
     @Test
     void budget_holds_at_once_for_what_waits() {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         int many = 40;
         shop.takes("pay-slow", many, "TWD");
         assertThat(refunds("budget", "ledger", 4, "--reason", "their new limit"))
@@ -76,6 +78,7 @@ class OperateIT {
 
     @Test
     void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws TimeoutException {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         shop.takes("pay-waits", 900, "TWD");
         shop.letsSend(false);
         try {
@@ -90,6 +93,7 @@ class OperateIT {
 
     @Test
     void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws TimeoutException {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         shop.takes("pay-sent", 1500, "TWD");
         // The call is still open when the new run asks for it again, and the key would not stop a second one.
         shop.ledger().lies("sent-1", "webhook_never", "delay_after ms=60000 times=1", "forget_key");

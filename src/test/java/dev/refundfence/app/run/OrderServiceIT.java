@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.example.shop.AskForAll;
 import com.example.shop.Refunds;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.services.SharedStack;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The order service of the README, with a database of its own, dies at the worst moments and is started again. */
 @Tag("service")
+@Tag("shared-stack")
 class OrderServiceIT {
 
     private static final String SCOPE = "web-shop";
@@ -98,6 +99,7 @@ class OrderServiceIT {
         Process first = start(folder.resolve("first.log"));
         while (shop.storedRefunds("return-many") < 4) {
             assertThat(first.isAlive()).as("still asking").isTrue();
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
         first.destroyForcibly().waitFor();
         assertThat(start(folder.resolve("second.log")).waitFor()).isZero();
@@ -149,6 +151,8 @@ class OrderServiceIT {
     private static Process start(Path log) throws IOException {
         ProcessBuilder pass = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 AskForAll.class.getName());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandHouse;
 import dev.refundfence.app.cli.ExitStatus;
-import dev.refundfence.services.SharedStack;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -23,6 +22,7 @@ import org.springframework.web.client.RestClient;
 
 /** A refund that the rules cannot decide, from the review to its booking, by the command line and two people. */
 @Tag("service")
+@Tag("shared-stack")
 class ReviewIT {
 
     private static final String SCOPE = "review-shop";

@@ -280,15 +280,19 @@ final class Shop implements AutoCloseable {
     }
 
     long unread() {
-        return ours.sql("SELECT COUNT(*) FROM unread_evidence")
-                .query(Long.class)
-                .single();
+        return rows("unread_evidence");
+    }
+
+    long waitingEvents() {
+        return rows("outbox_events WHERE next_try_at IS NOT NULL");
     }
 
     private long open() {
-        return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE state IN ('ready', 'running')")
-                .query(Long.class)
-                .single();
+        return rows("refund_jobs WHERE state IN ('ready', 'running')");
+    }
+
+    private long rows(String from) {
+        return ours.sql("SELECT COUNT(*) FROM " + from).query(Long.class).single();
     }
 
     /** Claims that were taken over, and calls whose end nobody heard, as {@code shop/r-1 attempt 2 send unknown, taken_over}. */

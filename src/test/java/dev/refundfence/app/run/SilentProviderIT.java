@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One process of the application with two providers, of which one answers nothing. */
 @Tag("service")
 @Tag("long")
+@Tag("stripe")
 class SilentProviderIT {
 
     /** So many activities at once are all that Temporal's library lets a worker have that is not told its slots. */

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Everything goes wrong at once, for {@code -Dsoak.seconds=360}. What the records say afterwards is printed and checked. */
+/** Everything goes wrong at once, for {@code -Dsoak.seconds=360}. What the records say afterwards is printed and checked. The daily size has only the test with all faults together. */
 @Tag("service")
 @Tag("long")
+@Tag("soak")
 class SoakIT {
 
     private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("soak.seconds", 360));
@@ -86,11 +87,7 @@ class SoakIT {
     }
 
     @Test
-    void temporal_forgets_everything_in_the_middle_of_a_minute_of_faults() {
-        survives(Duration.ofMinutes(1), outages::forgetWorkflows);
-    }
-
-    @Test
+    @Tag("full-size-only")
     void processes_are_killed_and_stalled_and_the_ledger_does_its_worst() {
         survives(LENGTH, () -> {});
 
@@ -100,11 +97,13 @@ class SoakIT {
     }
 
     @Test
+    @Tag("full-size-only")
     void temporal_forgets_everything_meanwhile() {
         survives(LENGTH, outages::forgetWorkflows);
     }
 
     @Test
+    @Tag("full-size-only")
     void database_is_killed_meanwhile() {
         survives(LENGTH, outages::killDatabase);
     }

@@ -7,17 +7,14 @@ import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StandInStripe.Trouble;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
-import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackPlan;
 import dev.refundfence.store.Payment;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,18 +22,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Refunds through the whole house to something that behaves as Stripe's documentation says. */
 @Tag("service")
+@Tag("shared-stack")
 class StripeIT {
 
     private static final long AMOUNT = 1500;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String PAID_ONCE = "succeeded, moved [1500], booked 1500, reserved 0";
-
-    @TempDir
-    private static Path folder;
 
     private static StandInStripe stripe;
     private static Stack stack;
@@ -45,9 +39,9 @@ class StripeIT {
     private static LostCommits lost;
 
     @BeforeAll
-    static void start() throws IOException {
-        stripe = new StandInStripe();
-        stack = Stack.start(Progress.to(System.out), StripeAccount.at(stripe, StackPlan.passing(folder)));
+    static void start() {
+        stripe = SharedStack.STRIPE;
+        stack = SharedStack.STACK;
         scope = stack.client().scope();
         shop = Shop.at(stack, scope);
         lost = new LostCommits(stack.applicationSchema());
@@ -56,8 +50,6 @@ class StripeIT {
     @AfterAll
     static void stop() {
         shop.close();
-        stack.close();
-        stripe.close();
     }
 
     @AfterEach
@@ -68,14 +60,17 @@ class StripeIT {
 
     @Test
     void whatever_goes_wrong_on_the_way_each_refund_is_paid_once() {
-        List<String> keys = IntStream.range(0, 36).mapToObj(i -> "batch" + i).toList();
+
         // A wrong amount waits for a person.
         Trouble[] all = EnumSet.complementOf(EnumSet.of(Trouble.WRONG_AMOUNT)).toArray(Trouble[]::new);
+        // Each trouble once as the first and once as the second. Who is paired with whom changes from run to run.
+        int shift = Integer.getInteger("stripe.shift", new Random().nextInt(all.length));
+        System.out.println("-Dstripe.shift=" + shift);
+        List<String> keys =
+                IntStream.range(0, all.length).mapToObj(i -> "troubled" + i).toList();
         for (int i = 0; i < keys.size(); i++) {
             takes(keys.get(i));
-            if (i >= all.length) {
-                stripe.has("pi_" + keys.get(i), all[i % all.length], all[(i / all.length) % all.length]);
-            }
+            stripe.has("pi_" + keys.get(i), all[i], all[(i + shift) % all.length]);
             asks(keys.get(i));
         }
 

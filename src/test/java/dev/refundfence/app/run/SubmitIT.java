@@ -9,8 +9,9 @@ import dev.refundfence.app.cli.Commands;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A nightly job that ran twice, the first time not to its end: by the file of its refunds, down to what moved at the ledger. */
 @Tag("service")
+@Tag("long")
+@Tag("files")
 class SubmitIT {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
@@ -55,32 +58,26 @@ class SubmitIT {
     }
 
     @Test
-    void file_of_500_lines_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
-        nightlyJobRunsTwice(new Batch(500));
+    void file_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
+        nightlyJobRunsTwice(new Batch(Integer.getInteger("submit.lines", 5_000)));
     }
 
     @Test
-    @Tag("long")
-    void file_of_5000_lines_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
-        nightlyJobRunsTwice(new Batch(5000));
-    }
-
-    @Test
-    @Tag("long")
-    void file_of_75000_lines_is_taken_in_twice_and_stored_once() throws Exception {
+    void huge_file_is_taken_in_twice_and_stored_once() throws Exception {
         // It is about acceptance, which needs neither; and nobody is to work beside it.
         stack.temporal().close();
-        Batch batch = new Batch(75_000);
+        Batch batch = new Batch(Integer.getInteger("submit.intake-lines", 75_000));
+        int accepted = batch.lines() - batch.refused();
         refunds("submit", batch.writePayments(home.resolve("payments.csv")));
         Path file = batch.writeRefunds(home.resolve("refunds.csv"));
 
-        assertThat(refunds("submit", file)).containsPattern("accepted +- +73500");
-        assertThat(refunds("submit", file, "--again")).containsPattern("replayed +- +73500");
+        assertThat(refunds("submit", file)).containsPattern("accepted +- +" + accepted);
+        assertThat(refunds("submit", file, "--again")).containsPattern("replayed +- +" + accepted);
 
-        assertThat(shop.storedRefunds("batch-")).isEqualTo(75_000);
+        assertThat(shop.storedRefunds("batch-")).isEqualTo(batch.lines());
     }
 
-    private void nightlyJobRunsTwice(Batch batch) throws IOException, InterruptedException {
+    private void nightlyJobRunsTwice(Batch batch) throws Exception {
         int accepted = batch.lines() - batch.refused();
         IntStream.range(0, batch.payments())
                 .forEach(i -> shop.takesAtTheLedger(Batch.payment(i), Batch.CAPTURED, Batch.CURRENCY));
@@ -106,17 +103,26 @@ class SubmitIT {
         assertThat(shop.differences()).isEmpty();
     }
 
-    private void killInTheMiddle(Path file, Batch batch) throws IOException, InterruptedException {
+    private void killInTheMiddle(Path file, Batch batch) throws Exception {
         Map<String, String> who = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CLIENT", stack.client().scope(),
                 "REFUNDS_SECRET", stack.client().secret());
-        Process first = Commands.start(who, home.resolve("first.log"), "submit", file);
-        awaits(batch.lines() / 2, () -> shop.storedRefunds("batch-"));
-        first.destroyForcibly();
+        try (Connection holder = Invariants.asOwner(stack.applicationSchema()).getConnection();
+                PreparedStatement lock = holder.prepareStatement(
+                        "SELECT 1 FROM payments WHERE scope = ? AND payment_id = ? FOR UPDATE")) {
+            // The last lines wait for this lock, so the command cannot end before it is killed.
+            holder.setAutoCommit(false);
+            lock.setString(1, stack.client().scope());
+            lock.setString(2, Batch.payment(batch.payments() - 1));
+            lock.execute();
+            Process first = Commands.start(who, home.resolve("first.log"), "submit", file);
+            awaits(batch.lines() / 2, () -> shop.storedRefunds("batch-"));
+            first.destroyForcibly();
 
-        assertThat(first.waitFor()).isEqualTo(128 + 9);
-        assertThat(shop.storedRefunds("batch-")).isLessThan(batch.lines());
+            assertThat(first.waitFor()).isEqualTo(128 + 9);
+            assertThat(shop.storedRefunds("batch-")).isLessThan(batch.lines());
+        }
     }
 
     /** How many refunds took money at the ledger. */

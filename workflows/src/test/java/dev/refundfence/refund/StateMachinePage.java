@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The text of {@code docs/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
 final class StateMachinePage {
 
-    static final String REWRITE = "mvn -pl workflows test -Dtest=StateMachinePageTest -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test StateMachinePageTest -Drefunds.rewrite-docs=true";
 
     private StateMachinePage() {}
 

@@ -8,10 +8,12 @@ import static dev.refundfence.workflow.Given.completed;
 import static dev.refundfence.workflow.Given.heard;
 import static dev.refundfence.workflow.Given.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.services.Ports;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.Cancellation;
@@ -22,8 +24,6 @@ import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.workflowservice.v1.DeleteWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -89,6 +89,7 @@ class RealClientTest {
 
     @Test
     void a_refund_that_temporal_has_forgotten_is_answered_from_the_database() throws Exception {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
         List<String> keys = List.of("awaited", "looked-at", "cancelled", "asked-again");
         script.on(
                         "accept",
@@ -118,7 +119,7 @@ class RealClientTest {
     @Test
     void a_request_that_is_made_while_temporal_is_away_is_answered_when_it_is_back() throws Exception {
         script.on("accept", alreadyAccepted(succeeded(1)));
-        int port = freePort();
+        int port = Ports.free();
         try (RealStage shop = RealStage.at("127.0.0.1:" + port, script)) {
             var request = Beside.start(() -> shop.refunds().request(order("away", 1250)))
                     .isIn("executeMultiOperation");
@@ -172,12 +173,6 @@ class RealClientTest {
         } catch (StatusRuntimeException e) {
             assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }

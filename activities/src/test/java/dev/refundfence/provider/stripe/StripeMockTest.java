@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * nothing. It is started if it is on the PATH; {@code .ci/install-stripe-mock} fetches it.
  */
 @EnabledIf("isInstalled")
+@Tag("long")
+@Tag("stripe")
 class StripeMockTest {
 
     private static final String MOCK = "stripe-mock";

@@ -39,12 +39,12 @@ public record Caller(Addressed ledger, String scope) {
         }
     }
 
-    public static Caller fresh(Addressed ledger) {
-        return new Caller(ledger, TestLedger.freshScope());
+    public static Caller fresh(TestLedger ledger) {
+        return new Caller(ledger, ledger.freshClient());
     }
 
     /** A caller with a wallet "w" in TWD. */
-    public static Caller withWallet(Addressed ledger, long balance) {
+    public static Caller withWallet(TestLedger ledger, long balance) {
         Caller caller = fresh(ledger);
         caller.open("w", balance);
         return caller;

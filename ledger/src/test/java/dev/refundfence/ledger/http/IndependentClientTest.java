@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client in another language, with a library of other people, that knows only what docs/signed-requests.md says. */
 @Tag("service")
+@Tag("long")
+@Tag("ledger")
 class IndependentClientTest {
 
     private static List<String> heard = List.of();
@@ -35,7 +37,7 @@ class IndependentClientTest {
     private static List<String> callWith(Path python) throws Exception {
         TestLedger ledger = TestLedger.shared();
         ProcessBuilder client = new ProcessBuilder(
-                python.toString(), file("sign.py").toString(), ledger.at("").toString(), TestLedger.freshScope());
+                python.toString(), file("sign.py").toString(), ledger.at("").toString(), ledger.freshClient());
         client.environment().put("LEDGER_SECRET", TestLedger.SECRET);
         return run(client.redirectErrorStream(true));
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,11 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 under load, of real processes: what was answered stands, what was not is booked once when it is asked again. */
 @Tag("service")
+@Tag("long")
+@Tag("ledger")
 class KilledTest {
 
     private static final int CALLERS = 16;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final String[] CLIENTS = {"shop-1", "shop-2", "shop-3"};
+    // One for each kill: every round uses the same keys for other orders.
+    private static final String[] CLIENTS = IntStream.range(0, Integer.getInteger("load.kills", 20))
+            .mapToObj(round -> "shop-" + round)
+            .toArray(String[]::new);
 
     @TempDir
     private static Path folder;
@@ -47,20 +53,12 @@ class KilledTest {
     }
 
     @Test
-    void killed_ledger_leaves_books_that_add_up_and_every_answer_it_gave() throws Exception {
-        survives("shop-1", 300, KilledTest::killLedger);
-    }
-
-    @Test
-    void killed_database_leaves_books_that_add_up_and_every_answer_that_was_given() throws Exception {
-        survives("shop-2", 300, KilledTest::killDatabase);
-    }
-
-    @Test
-    @Tag("long")
     void ledger_and_database_killed_again_and_again_lose_nothing() throws Exception {
-        for (int round = 0; round < 20; round++) {
-            survives("shop-3", 2_000, round % 2 == 0 ? KilledTest::killLedger : KilledTest::killDatabase);
+        for (int round = 0; round < CLIENTS.length; round++) {
+            survives(
+                    CLIENTS[round],
+                    Integer.getInteger("load.keys", 2_000),
+                    round % 2 == 0 ? KilledTest::killLedger : KilledTest::killDatabase);
         }
     }
 

@@ -4,11 +4,9 @@ import dev.refundfence.ledger.Addressed;
 import dev.refundfence.ledger.LedgerApplication;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.services.Child;
+import dev.refundfence.services.Ports;
 import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +22,7 @@ final class LedgerProgram implements Addressed {
 
     private final SchemaAccess schema;
     private final Path folder;
-    private final int port = freePort();
+    private final int port = Ports.free();
 
     LedgerProgram(SchemaAccess schema, Path folder) {
         this.schema = schema;
@@ -52,6 +50,7 @@ final class LedgerProgram implements Addressed {
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 LedgerApplication.class.getName()));
@@ -70,13 +69,5 @@ final class LedgerProgram implements Addressed {
     @Override
     public URI at(String path) {
         return URI.create("http://127.0.0.1:" + port + path);
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

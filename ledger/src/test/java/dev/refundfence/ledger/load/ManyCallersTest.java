@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.services.DatabaseServer;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManyCallersTest {
 
     private static final int CALLERS = 32;
+    private static final int MANY_KEYS = Integer.getInteger("load.keys", 20_000);
 
     private static TestLedger ledger;
 
@@ -36,27 +40,47 @@ class ManyCallersTest {
     }
 
     @Test
-    void batch_of_2000_payments_that_a_schedule_runs_twice_is_paid_once() {
-        payTwice(2_000);
+    void batch_that_a_schedule_runs_twice_is_paid_once() {
+        payTwice(150);
     }
 
     @Test
     @Tag("long")
-    void batch_of_20000_payments_that_a_schedule_runs_twice_is_paid_once() {
-        payTwice(20_000);
+    @Tag("ledger")
+    void large_batch_that_a_schedule_runs_twice_is_paid_once() {
+        payTwice(MANY_KEYS);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
     void mixed_business_adds_up_at_every_moment_and_is_what_the_callers_were_told(int wallets) {
-        mixed(wallets, 600);
+        mixed(wallets, 120);
     }
 
     @Tag("long")
+    @Tag("ledger")
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 100})
     void mixed_business_adds_up_also_when_there_is_much_of_it(int wallets) {
-        mixed(wallets, 20_000);
+        mixed(wallets, MANY_KEYS);
+    }
+
+    @Test
+    void caller_who_gets_no_connection_hears_busy_and_nothing_is_booked() throws SQLException {
+        Caller caller = Caller.withWallet(ledger, 100);
+        DataSource pool = ledger.beans(DataSource.class).iterator().next();
+        List<Connection> held = new ArrayList<>();
+        try {
+            while (held.size() < Integer.parseInt(ledger.setting("spring.datasource.hikari.maximum-pool-size"))) {
+                held.add(pool.getConnection());
+            }
+            assertThat(caller.debit("pay-1", 30).code()).isEqualTo("busy");
+        } finally {
+            for (Connection connection : held) {
+                connection.close();
+            }
+        }
+        assertThat(caller.balance("w")).isEqualTo(100);
     }
 
     private static void payTwice(int payments) {

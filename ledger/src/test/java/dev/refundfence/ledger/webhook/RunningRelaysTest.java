@@ -59,6 +59,8 @@ class RunningRelaysTest {
     }
 
     private TestLedger ledger(Receiver receiver) {
+        // While another ledger runs in this JVM, Spring would keep that one's log settings.
+        LoggingSystem.get(getClass().getClassLoader()).cleanUp();
         return TestLedger.start(
                 DatabaseServer.shared().freshSchema(),
                 "--ledger.clients.other.secrets=" + TestLedger.SECRET,

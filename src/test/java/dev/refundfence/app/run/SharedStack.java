@@ -1,0 +1,50 @@
+package dev.refundfence.app.run;
+
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+
+/**
+ * One stack for all tests with the tag {@code shared-stack}; started at its first use, stopped with the JVM. A class that restarts a part of
+ * it takes a late {@code @Order}.
+ */
+final class SharedStack {
+    /** Where commands look for {@code .cache/stack}. */
+    static final Path HOME = Folders.temporary("refunds-stack");
+
+    static final Path FOLDER = HOME.resolve(".cache/stack");
+
+    /** The provider {@code stripe}. */
+    static final StandInStripe STRIPE;
+
+    /** Gets the events of all refunds. */
+    static final Receiver RECEIVER;
+
+    static final Stack STACK;
+
+    static {
+        try {
+            STRIPE = new StandInStripe();
+            RECEIVER = Receiver.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        STACK = Stack.start(
+                Progress.to(System.out),
+                StripeAccount.at(STRIPE, StackPlan.passing(FOLDER))
+                        // So that nobody waits for a refund that lost its run.
+                        .with("REFUNDS_SWEEP_EVERY", "1s")
+                        .with("REFUNDS_SWEEP_AFTER", "2s")
+                        .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + RECEIVER.address())
+                        .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET));
+    }
+
+    private SharedStack() {}
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.runner;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The parts of {@code ./refunds test --all}. A test belongs to one by two tags: {@code long} and
+ * the part's name.
+ */
+enum LongRun {
+    STRIPE(1, 5),
+    FILES(2, 30, "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
+    CRASHES(3, 90, "-Dcrash.cells=5"),
+    LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
+    MARIADB(4, 6, "-Dscripts.count=100"),
+    MODEL(5, 8, "-Dscripts.count=200"),
+    INSTANCES(6, 15, "-Dbudget.backlog=100"),
+    SOAK(7, 35, "-Dsoak.seconds=60");
+
+    /** When CI runs it: 1 is Monday. */
+    final int day;
+
+    /** At full size, on two cores. */
+    final int minutes;
+
+    /** Sizes with which the part fits into a CI run. */
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    final List<String> dailySizes;
+
+    LongRun(int day, int minutes, String... dailySizes) {
+        this.day = day;
+        this.minutes = minutes;
+        this.dailySizes = List.of(dailySizes);
+    }
+
+    String tag() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the compiled tests of all modules side by side and sums up the results (docs/testing.md). */
+package dev.refundfence.runner;

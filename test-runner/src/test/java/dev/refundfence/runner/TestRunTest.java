@@ -1,0 +1,105 @@
+package dev.refundfence.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real forks, over a project of a few tests. */
+class TestRunTest {
+    private static final String TESTS = """
+        package a;
+        import org.junit.jupiter.api.*;
+        class SomeTest {
+            @Test void holds() { System.out.println("database: started in 7.0 s"); }
+            @Test void breaks() { Assertions.fail("one\\n\\ttwo"); }
+            @Test void waits() { Assumptions.abort("no python"); }
+            @Test @Tag("long") @Tag("soak") void soaks() { Assertions.assertEquals(60, Integer.getInteger("soak.seconds")); }
+            @Test @Tag("long") @Tag("crashes") void hangs() throws Exception { Thread.currentThread().join(); }
+                @Test @Tag("long") @Tag("typo") void forgotten() {}
+        }
+        class SetUpTest {
+            @BeforeAll static void start() { throw new IllegalStateException("no database"); }
+            @Test void never() {}
+        }
+        class ZExitTest {
+            @Test void exits() { System.exit(0); }
+        }
+        """;
+
+    @TempDir
+    private static Path home;
+
+    @BeforeAll
+    static void build() throws IOException {
+        Files.writeString(home.resolve("pom.xml"), "<module>m</module>");
+        Files.createFile(Files.createDirectories(home.resolve(".mvn")).resolve("short-lived.options"));
+        Files.createDirectories(home.resolve("m/src/test"));
+        Path classes = Files.createDirectories(home.resolve("m/target/test-classes"));
+        Files.writeString(home.resolve("m").resolve(Fork.CLASSPATH), "" + classes);
+        Path source = Files.writeString(home.resolve("Tests.java"), TESTS);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", "" + classes, "" + source))
+                .isZero();
+    }
+
+    @Test
+    void failed_test_failed_set_up_and_early_exit_each_fail_the_run() throws Exception {
+        assertThat(run())
+                .contains(
+                        "failed: SomeTest#breaks",
+                        "one two",
+                        "failed: SetUpTest",
+                        "ended early, with status 0",
+                        "skipped: SomeTest#waits",
+                        "7 s  starting services")
+                .endsWith("2 passed, 3 failed, 1 skipped\nfalse");
+    }
+
+    @Test
+    void long_run_is_run_alone_and_with_its_size() throws Exception {
+        assertThat(run("--daily", "soak")).endsWith("1 passed, 0 failed, 0 skipped\ntrue");
+    }
+
+    @Test
+    void name_that_matches_nothing_fails_the_run() throws Exception {
+        assertThat(run("Some*#hol*", "OtherTest"))
+                .contains("failed: OtherTest")
+                .endsWith("1 passed, 1 failed, 0 skipped\nfalse");
+    }
+
+    @Test
+    void test_that_hangs_fails_the_run() throws Exception {
+        assertThat(run("--daily", "crashes", "-Dfork.seconds=1"))
+                .contains("still running after 1 s")
+                .endsWith("false");
+    }
+
+    @Test
+    void week_has_every_long_run_once() {
+        assertThat(IntStream.rangeClosed(1, 7).boxed().flatMap(day -> Plan.of(List.of(), "" + day).longRuns().stream()))
+                .containsExactlyInAnyOrder(LongRun.values());
+    }
+
+    @Test
+    void unknown_part_is_refused_with_the_known_ones() {
+        assertThatThrownBy(() -> Plan.of(List.of("--all", "crash"), "")).hasMessageContaining("crashes");
+    }
+
+    private static String run(String... arguments) throws Exception {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        boolean passed = new TestRun(home, new PrintStream(said, true, StandardCharsets.UTF_8))
+                .passes(Plan.of(List.of(arguments), ""), 0);
+        return said.toString(StandardCharsets.UTF_8) + passed;
+    }
+}
