@@ -94,7 +94,14 @@ final class Jars {
         String java = ProcessHandle.current().info().command().orElse("java");
         try {
             Process tool = new ProcessBuilder(
-                            java, "-Djarmode=tools", "-jar", "" + jar, "extract", "--destination", "" + folder)
+                            java,
+                            "-XX:TieredStopAtLevel=1",
+                            "-Djarmode=tools",
+                            "-jar",
+                            "" + jar,
+                            "extract",
+                            "--destination",
+                            "" + folder)
                     .redirectErrorStream(true)
                     .start();
             String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
