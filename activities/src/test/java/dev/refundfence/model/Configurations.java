@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Everything that is searched: each contract without faults, with each fault alone and with each pair of faults. The usual bound is
- * three claims; {@code -Dmodel.claims=4} searches further and meets ten times as many states and wants {@code -Dtests.jvm=-Xmx4g}.
+ * three claims; {@code -Dmodel.claims=4} searches further and meets ten times as many states and wants {@code -Xmx4g}.
  */
 final class Configurations {
     private static final int CLAIMS = Integer.getInteger("model.claims", 3);

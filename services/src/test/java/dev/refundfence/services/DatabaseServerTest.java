@@ -94,6 +94,8 @@ class DatabaseServerTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("crashes")
     void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
         List<String> said = new ArrayList<>();
         try (DatabaseServer first = DatabaseServer.find(said::add, folder)) {

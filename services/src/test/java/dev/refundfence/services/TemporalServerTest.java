@@ -53,6 +53,8 @@ class TemporalServerTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("crashes")
     void kept_server_shows_its_ui_and_ends_when_it_is_closed(@TempDir Path folder) throws Exception {
         List<String> said = new ArrayList<>();
         TemporalPlace place = new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.FILE_WITH_UI);

@@ -55,6 +55,8 @@ class EventsIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("crashes")
     void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
         CompletableFuture<Void> killed = new CompletableFuture<>();
         receiver.manner = Receiver.after(killed);

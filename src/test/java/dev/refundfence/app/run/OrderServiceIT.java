@@ -89,6 +89,8 @@ class OrderServiceIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("crashes")
     void a_service_that_is_killed_half_way_and_started_again_pays_everybody_once() throws Exception {
         List<String> returns = IntStream.range(0, 12).mapToObj(n -> "many-" + n).toList();
         for (String each : returns) {
