@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,6 +198,7 @@ class LostReplyIT {
         try (Shop both = Shop.at(stack, scope)) {
             both.takes("pay-both", 900, "TWD");
             RefundOrder order = RefundOrder.of(scope, "both-1", "pay-both", 400, "TWD");
+            AtomicInteger sent = new AtomicInteger();
             CyclicBarrier together = new CyclicBarrier(200);
 
             List<String> answers;
@@ -206,7 +208,7 @@ class LostReplyIT {
                             together.await();
                             return n % 2 == 0
                                     ? both.refunds().request(order).getClass().getSimpleName()
-                                    : statusOf(http);
+                                    : statusOf(http, sent);
                         }))
                         .toList();
                 answers = asked.stream().map(LostReplyIT::heard).toList();
@@ -215,19 +217,20 @@ class LostReplyIT {
             Map<String, Long> counts = answers.stream().collect(groupingBy(answer -> answer, TreeMap::new, counting()));
             System.out.println("200 identical requests at once, HTTP and RefundClient mixed: " + counts);
             assertThat(answers.stream().filter(answer -> answer.matches("Accepted|HTTP 201.*")))
-                    .as("the first")
-                    .hasSize(1);
-            assertThat(answers.stream().filter(answer -> answer.matches("AlreadyAccepted|HTTP 200.*")))
-                    .as("replays")
-                    .hasSize(199);
+                    .as("the first, who hears a replay if it had to ask again")
+                    .hasSizeBetween(sent.get() == 100 ? 1 : 0, 1);
+            assertThat(counts.keySet()).isSubsetOf("Accepted", "HTTP 201", "AlreadyAccepted", "HTTP 200");
             assertThat(both.refunds().await(scope, "both-1", PATIENCE).state()).isEqualTo("succeeded");
             assertThat(both.storedRefunds("both-1")).isEqualTo(1);
             assertThat(both.movedAtTheLedger("pay-both")).containsExactly(400L);
         }
     }
 
-    private static String statusOf(OrdersCaller http) {
-        var said = OrdersCaller.despiteOverload(() -> http.refund("both-1", "pay-both", 400));
+    private static String statusOf(OrdersCaller http, AtomicInteger sent) {
+        var said = OrdersCaller.despiteOverload(() -> {
+            sent.incrementAndGet();
+            return http.refund("both-1", "pay-both", 400);
+        });
         assertThat(said.status()).as(said.raw().body()).isIn(200, 201);
         return "HTTP " + said.status();
     }

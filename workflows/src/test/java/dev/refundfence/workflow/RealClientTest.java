@@ -120,11 +120,12 @@ class RealClientTest {
     void a_request_that_is_made_while_temporal_is_away_is_answered_when_it_is_back() throws Exception {
         script.on("accept", alreadyAccepted(succeeded(1)));
         int port = Ports.free();
-        try (RealStage shop = RealStage.at("127.0.0.1:" + port, script)) {
+        // Started beforehand: a client that has never reached a server gives up after a few seconds.
+        try (TemporalServer back = TemporalServer.inJvm(0);
+                RealStage shop = RealStage.at("127.0.0.1:" + port, script)) {
             var request = Beside.start(() -> shop.refunds().request(order("away", 1250)))
                     .isIn("executeMultiOperation");
-            try (TemporalServer back = TemporalServer.inJvm(0);
-                    Door door = Door.open(port, back.address());
+            try (Door door = Door.open(port, back.address());
                     RealStage workers = RealStage.at(door.address(), script)) {
                 workers.startWorkers();
                 assertThat(request.answer()).isEqualTo(new Acceptance.AlreadyAccepted("succeeded"));
