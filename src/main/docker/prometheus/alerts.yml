@@ -123,3 +123,24 @@ groups:
         annotations:
           summary: "{{ $value }} events did not reach their receiver in three days"
           runbook: docs/runbook.md#refundeventsdead
+
+      - alert: RefundDailyLimitReached
+        expr: sum(increase(refund_requests_total{answer="daily_limit_exceeded"}[15m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "A caller asks for more than its daily limit"
+          runbook: docs/runbook.md#refunddailylimitreached
+
+      - alert: RefundOrdersUnsigned
+        expr: sum(increase(refund_requests_total{answer=~"signature_missing|signature_invalid"}[15m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Refunds are asked for through Temporal without their caller's signature"
+          runbook: docs/runbook.md#refundordersunsigned
+
+      - alert: RefundRequestAltered
+        expr: max(refund_review_open{reason="request_altered"}) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "A stored request differs from its order"
+          runbook: docs/runbook.md#refundrequestaltered

@@ -1,7 +1,9 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.payments TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_jobs TO '${applicationUser}'@'%';
+-- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, excess_minor, disputed) ON `${schema}`.payments TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, swept_at, first_sent_at, sent_request,
+    provider_refund_id, pending_reason, review_reason, failure_code, updated_at, closed_at) ON `${schema}`.refund_jobs TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO '${applicationUser}'@'%';
@@ -9,9 +11,10 @@ GRANT SELECT, INSERT ON `${schema}`.observation_matches TO '${applicationUser}'@
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.payment_refunds TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.review_resolutions TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT ON `${schema}`.provider_switch_changes TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO '${applicationUser}'@'%';
 GRANT SELECT ON `${schema}`.flyway_schema_history TO '${applicationUser}'@'%';

@@ -3,6 +3,8 @@ package dev.refundfence.app;
 import dev.refundfence.activity.ClaimActivityImpl;
 import dev.refundfence.activity.Decider;
 import dev.refundfence.activity.HeardKeeper;
+import dev.refundfence.activity.OrderSteps;
+import dev.refundfence.activity.OrderVerifier;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.RefundActivitiesImpl;
@@ -20,8 +22,12 @@ import dev.refundfence.store.Switches;
 import dev.refundfence.store.Verifications;
 import dev.refundfence.store.WriteBacks;
 import dev.refundfence.workflow.contract.ClaimActivity;
+import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -45,18 +51,32 @@ class ActivityConfiguration {
     }
 
     @Bean
-    Writes writes(WriteBacks writeBacks, LateWrites lateWrites, Verifications verifications, Cancels cancels) {
-        return new Writes(writeBacks, lateWrites, verifications, cancels);
+    Writes writes(WriteBacks writeBacks, LateWrites lateWrites, Verifications verifications) {
+        return new Writes(writeBacks, lateWrites, verifications);
     }
 
     @Bean
-    RefundActivities refundActivities(
-            Acceptances acceptances, ProviderCall providerCall, Decider decider, Writes writes) {
-        return new RefundActivitiesImpl(acceptances, providerCall, decider, writes);
+    OrderVerifier orderVerifier(RefundsProperties properties) {
+        Map<String, List<OrderSigner>> signers = new HashMap<>();
+        properties
+                .clients()
+                .forEach((scope, client) -> signers.put(
+                        scope, client.secrets().stream().map(OrderSigner::new).toList()));
+        return new OrderVerifier(signers, properties.allowUnsignedOrders());
     }
 
     @Bean
-    PaymentActivity paymentActivity(Registrations registrations) {
-        return new PaymentActivityImpl(registrations);
+    OrderSteps orderSteps(Acceptances acceptances, Cancels cancels, OrderVerifier verifier) {
+        return new OrderSteps(verifier, acceptances, cancels);
+    }
+
+    @Bean
+    RefundActivities refundActivities(OrderSteps orders, ProviderCall providerCall, Decider decider, Writes writes) {
+        return new RefundActivitiesImpl(orders, providerCall, decider, writes);
+    }
+
+    @Bean
+    PaymentActivity paymentActivity(Registrations registrations, OrderVerifier verifier) {
+        return new PaymentActivityImpl(verifier, registrations);
     }
 }

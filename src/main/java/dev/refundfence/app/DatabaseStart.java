@@ -2,6 +2,7 @@ package dev.refundfence.app;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
+import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.DatabaseChecks;
 import dev.refundfence.store.DatabaseLogin;
 import dev.refundfence.store.DatabaseRefusedException;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the database: migrate, grant, connect as the application, refuse what breaks a rule of the protocol. */
-final class DatabaseStart {
+/** Migrates the database, and opens it for the application unless it breaks a rule of the protocol. */
+public final class DatabaseStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStart.class);
 
@@ -28,9 +29,16 @@ final class DatabaseStart {
         DatabaseLogin login = login(db.url(), db.user(), db.password());
         HikariDataSource pool = null;
         try {
-            migrate(db, login);
+
             pool = Databases.pool(login, "refunds", CONNECTIONS);
-            new DatabaseChecks(new Transactions(pool), login).run().forEach(LOG::warn);
+            DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
+            if (!checks.isRestricted()) {
+                LOG.warn(
+                        "only one database user is configured, or it may do too much: the append-only tables are not protected from it;"
+                                + " take a user without rights, and let ./refunds migrate grant them");
+                Schema.migrate(login, null);
+            }
+            checks.run().forEach(LOG::warn);
             return pool;
         } catch (DatabaseRefusedException e) {
             close(pool);
@@ -41,18 +49,27 @@ final class DatabaseStart {
             throw StartRefusedException.serviceMissing(
                     "The database does not answer at " + db.where() + " as it must: "
                             + rootOf(e).getMessage()
-                            + "\nStart it (./refunds up does), or set REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD.",
+                            + "\nStart it (./refunds up does), or set REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD."
+                            + " A new user gets its rights from ./refunds migrate.",
                     e);
         }
     }
 
-    private static void migrate(Db db, DatabaseLogin application) {
-        if (db.migrationUser() == null) {
-            LOG.warn("only one database user is configured: the append-only tables are not protected from it;"
-                    + " set REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD");
-            Schema.migrate(application, null);
-        } else {
-            Schema.migrate(login(db.url(), db.migrationUser(), db.migrationPassword()), application.user());
+    /**
+     * Brings the tables to this version and grants the application's user its rights. Never called in the process that serves.
+     *
+     * @throws StartRefusedException if the database does not answer or a migration fails
+     */
+    public static void migrate(SchemaAccess access) {
+        try {
+            Schema.migrate(
+                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+        } catch (RuntimeException e) {
+            throw StartRefusedException.serviceMissing(
+                    "The database at " + Db.where(access.url()) + " does not answer or cannot be migrated: "
+                            + rootOf(e).getMessage()
+                            + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD.",
+                    e);
         }
     }
 

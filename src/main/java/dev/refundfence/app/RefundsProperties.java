@@ -1,6 +1,7 @@
 package dev.refundfence.app;
 
 import dev.refundfence.http.webhook.Webhook;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.WebhookSecret;
@@ -9,9 +10,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -23,8 +26,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sweepEvery how often the sweep looks for overdue refunds
  * @param sweepAfter how long a refund may be due before the sweep wakes its workflow
  * @param db the database
- * @param clients who may call the intake, by scope; none: it takes nobody's calls
+ * @param clients who may ask for refunds, over HTTP or through Temporal, by scope
  * @param signatureWindow how far a signature's time may be from ours, in both directions
+ * @param allowUnsignedOrders whether orders through Temporal need no signature; only for a namespace that no stranger reaches
  * @param providers the providers by name
  * @param operators the people of the review desk; none: nobody gets in
  * @param review the rules of the review desk
@@ -38,35 +42,39 @@ public record RefundsProperties(
         @DefaultValue Db db,
         @DefaultValue Map<String, Client> clients,
         @DefaultValue("300s") Duration signatureWindow,
+        @DefaultValue("false") boolean allowUnsignedOrders,
         @DefaultValue Map<String, Provider> providers,
         @DefaultValue List<Operator> operators,
         @DefaultValue Review review,
         @DefaultValue Events events) {
 
     /**
-     * Where the tables are, and the two users.
+     * Where the tables are.
      *
      * @param url JDBC address whose schema holds the tables; {@code REFUNDS_DB_URL}
      * @param user the application's user, who cannot change what is append-only
      * @param password its password
-     * @param migrationUser the user that makes the tables and grants the other its rights; null: {@code user} does, unprotected
-     * @param migrationPassword its password
+     * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
      */
     public record Db(
             @Nullable String url,
             @Nullable String user,
             @DefaultValue("") String password,
-            @Nullable String migrationUser,
+
             @DefaultValue("") String migrationPassword) {
 
         /** The address for messages and logs: without user and settings, which may hold a password. */
         String where() {
+            return where(url);
+        }
+
+        static String where(@Nullable String url) {
             return String.valueOf(url).replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
         }
 
         @Override
         public String toString() {
-            return "Db[url=" + where() + ", user=" + user + ", migrationUser=" + migrationUser + "]";
+            return "Db[url=" + where() + ", user=" + user + "]";
         }
     }
 
@@ -75,10 +83,19 @@ public record RefundsProperties(
      *
      * @param secrets what it signs its requests with, one, or two while it changes from one to the other; at least 32 bytes each
      * @param requestsPerSecond how often it may call each instance; twice as many at once
+     * @param limits by currency, the minor units that it may refund in a day (UTC); none: no limit; any: no other currency
      */
     public record Client(
             @DefaultValue List<String> secrets,
-            @DefaultValue("200") int requestsPerSecond) {
+            @DefaultValue("200") int requestsPerSecond,
+            @DefaultValue Map<String, Long> limits) {
+
+        /** Currencies in upper case: the name of an environment variable is lower case by the time it is a key. */
+        public Client {
+            limits = limits.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
+        }
 
         /** Without the secrets: a record that is printed by accident must not leak them. */
         @Override
@@ -160,8 +177,11 @@ public record RefundsProperties(
      * The rules of the review desk.
      *
      * @param fourEyesAbove by currency, in minor units: above it a second person approves; a currency without one: always
+     * @param allowPlainHttp whether passwords are taken without TLS from other machines; for a network that encrypts by itself
      */
-    public record Review(@DefaultValue Map<String, Long> fourEyesAbove) {}
+    public record Review(
+            @DefaultValue Map<String, Long> fourEyesAbove,
+            @DefaultValue("false") boolean allowPlainHttp) {}
 
     /**
      * Who is told of refunds.
@@ -207,6 +227,11 @@ public record RefundsProperties(
                 faults,
                 db.user() != null,
                 "refunds.db.user (REFUNDS_DB_USER) is not set: give the application's database user");
+        require(
+                faults,
+                db.migrationPassword().isEmpty(),
+                "refunds.db.migration-password (REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
+                        + " run the command migrate with it, then serve without it");
         require(faults, positive(lease), "refunds.lease must be longer than zero, for example 30s");
         require(
                 faults,
@@ -253,6 +278,12 @@ public record RefundsProperties(
                 faults,
                 client.requestsPerSecond() > 0,
                 "refunds.clients." + scope + ".requests-per-second must be more than zero, for example 200");
+        client.limits()
+                .forEach((currency, minor) -> require(
+                        faults,
+                        Money.isCurrency(currency) && minor >= 0 && minor <= Money.MAX_MINOR,
+                        "refunds.clients." + scope + ".limits." + currency + " must be an ISO 4217 code and 0 to "
+                                + Money.MAX_MINOR + " minor units"));
     }
 
     /** A fault more if the setting is not what it must be. */

@@ -9,6 +9,7 @@ import dev.refundfence.store.Calls;
 import dev.refundfence.store.Cancels;
 import dev.refundfence.store.Cases;
 import dev.refundfence.store.Claims;
+import dev.refundfence.store.DailyLimits;
 import dev.refundfence.store.Events;
 import dev.refundfence.store.EvidenceClaims;
 import dev.refundfence.store.LateWrites;
@@ -30,6 +31,8 @@ import dev.refundfence.store.UndeliveredEvents;
 import dev.refundfence.store.Verifications;
 import dev.refundfence.store.WeighClaims;
 import dev.refundfence.store.WriteBacks;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +57,10 @@ class StoreConfiguration {
     }
 
     @Bean
-    Acceptances acceptances(Transactions transactions, Providers providers) {
-        return new Acceptances(transactions, contracts(providers));
+    Acceptances acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
+        Map<String, Map<String, Long>> limits = new HashMap<>();
+        properties.clients().forEach((scope, client) -> limits.put(scope, client.limits()));
+        return new Acceptances(transactions, contracts(providers), new DailyLimits(limits));
     }
 
     @Bean

@@ -6,7 +6,6 @@ import dev.refundfence.store.OpenClaims;
 import dev.refundfence.store.Refunds;
 import dev.refundfence.store.Switches;
 import dev.refundfence.workflow.contract.ClaimActivity;
-import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
@@ -35,11 +34,6 @@ class TemporalConfiguration {
     @Bean
     DataConverter dataConverter() {
         return RefundDataConverter.create();
-    }
-
-    @Bean
-    RefundClient refundClient(WorkflowClient client) {
-        return new RefundClient(client);
     }
 
     /** For all who change a refund beside its workflow. */

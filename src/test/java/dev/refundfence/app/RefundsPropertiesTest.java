@@ -50,6 +50,7 @@ class RefundsPropertiesTest {
             delimiter = '|',
             value = {
                 "refunds.lease|0s",
+                "refunds.db.migration-password|any",
                 "refunds.lease|45s",
                 "refunds.lease|9s",
                 "refunds.sweep-every|0s",
@@ -217,7 +218,7 @@ class RefundsPropertiesTest {
     @Test
     void address_is_shown_without_what_may_hold_a_password() {
         RefundsProperties.Db db = new RefundsProperties.Db(
-                "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret", "app", "secret", null, "secret");
+                "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret", "app", "secret", "secret");
 
         assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");
         assertThat(db.toString()).doesNotContain("secret");
@@ -258,5 +259,22 @@ class RefundsPropertiesTest {
         return new Binder(new MapConfigurationPropertySource(settings))
                 .bind("refunds", RefundsProperties.class)
                 .get();
+    }
+
+    @Test
+    void limit_in_no_currency_or_below_zero_is_a_fault() {
+        String shop = "refunds.clients.shop.";
+        assertThat(bind(Map.of(
+                                shop + "secrets",
+                                "s".repeat(32),
+                                shop + "limits.eur",
+                                "5",
+                                shop + "limits.EURO",
+                                "5",
+                                shop + "limits.USD",
+                                "-1"))
+                        .faults())
+                .map(fault -> fault.substring(0, fault.indexOf(' ')))
+                .containsExactlyInAnyOrder(shop + "limits.EURO", shop + "limits.USD");
     }
 }

@@ -1,6 +1,8 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.Payment;
 import dev.refundfence.store.RegisterAnswer;
 import dev.refundfence.store.Registrations;
@@ -8,23 +10,33 @@ import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.RegisterResult;
+import org.jspecify.annotations.Nullable;
 
 /** Registers payments that come through Temporal. Thread-safe. */
 public final class PaymentActivityImpl implements PaymentActivity {
 
+    private final OrderVerifier verifier;
     private final Registrations registrations;
 
-    /** Over these registrations. */
-    public PaymentActivityImpl(Registrations registrations) {
+    /** Registers what {@code verifier} lets through. */
+    public PaymentActivityImpl(OrderVerifier verifier, Registrations registrations) {
+        this.verifier = verifier;
         this.registrations = registrations;
     }
 
     @Override
     public RegisterResult register(PaymentOrder order) {
         return Steps.run("register", () -> switch (PaymentOrders.parse(order)) {
-            case PaymentOrders.Parsed parsed -> result(registrations.register(parsed.request()));
+            case PaymentOrders.Parsed parsed -> register(parsed.request(), order.signature());
             case PaymentOrders.Refused refused -> RegisterResult.refused(refused.code(), refused.message());
         });
+    }
+
+    private RegisterResult register(PaymentRequest request, @Nullable String signature) {
+        AcceptAnswer.Refused refusal = verifier.refusal(request.scope(), signature, signer -> signer.payment(request));
+        return refusal == null
+                ? result(registrations.register(request))
+                : RegisterResult.refused(PaymentRefusal.of(refusal.code().word()), refusal.message());
     }
 
     private static RegisterResult result(RegisterAnswer answer) {

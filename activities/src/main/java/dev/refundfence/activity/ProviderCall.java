@@ -20,6 +20,7 @@ import dev.refundfence.store.PausePoint;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -101,14 +102,26 @@ public final class ProviderCall {
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
         try {
-            return calls.begin(
-                    fence, kind, order -> providers.get(order.provider()).render(order));
+            return calls.begin(fence, kind, this::request);
         } catch (IllegalArgumentException e) {
             // The order cannot be said in this provider's words, so nothing was begun. A person will see it when the
             // budget is used up.
             LOG.error("attempt {} cannot be sent: {}", fence.attempt(), e.getMessage());
             return new BeginAnswer.Paused("request_cannot_be_rendered");
         }
+    }
+
+    private @Nullable String request(CallOrder order) {
+        ProviderGateway gateway = providers.get(order.provider());
+        String stored = order.sentRequest();
+        if (stored == null) {
+            return gateway.render(order);
+        }
+        if (gateway.isRequestFor(order, stored)) {
+            return stored;
+        }
+        LOG.error("request_altered: sent_request of refund {} is not its order; nothing is sent", order.key());
+        return null;
     }
 
     private CallReport exchange(Exchange exchange) {

@@ -5,26 +5,23 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.Acceptances;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
 
 /** The steps of a refund, each one line to the class that does its work. Thread-safe. */
 public final class RefundActivitiesImpl implements RefundActivities {
 
-    private final Acceptances acceptances;
+    private final OrderSteps orders;
     private final ProviderCall call;
     private final Decider decider;
     private final Writes writes;
 
     /** Hands each step to one of these. */
-    public RefundActivitiesImpl(Acceptances acceptances, ProviderCall call, Decider decider, Writes writes) {
-        this.acceptances = acceptances;
+    public RefundActivitiesImpl(OrderSteps orders, ProviderCall call, Decider decider, Writes writes) {
+        this.orders = orders;
         this.call = call;
         this.decider = decider;
         this.writes = writes;
@@ -32,25 +29,12 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     @Override
     public AcceptAnswer accept(RefundOrder order) {
-        RefundKey stored = RefundOrders.storedKey(order);
-        return Steps.run("accept", () -> stored == null ? judge(order) : acceptances.recall(stored));
-    }
-
-    private AcceptAnswer judge(RefundOrder order) {
-        return switch (RefundOrders.parse(order)) {
-            case RefundOrders.Parsed parsed -> acceptances.accept(parsed.request());
-            case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
-        };
+        return Steps.run("accept", () -> orders.accept(order));
     }
 
     @Override
     public CancelAnswer cancel(RefundOrder stored) {
-        RefundKey key = RefundOrders.storedKey(stored);
-        return Steps.run(
-                "cancel",
-                () -> key == null
-                        ? new CancelAnswer.NotFound()
-                        : writes.cancels().cancel(key));
+        return Steps.run("cancel", () -> orders.cancel(stored));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.store.Cancels;
 import dev.refundfence.store.LateWrites;
 import dev.refundfence.store.Verifications;
 import dev.refundfence.store.WriteBacks;
@@ -11,6 +10,5 @@ import dev.refundfence.store.WriteBacks;
  * @param holders the writes of whoever holds it
  * @param late what is done on evidence about a refund that nobody holds
  * @param verifications the claims that look such evidence up, and their ends
- * @param cancels what its caller takes back
  */
-public record Writes(WriteBacks holders, LateWrites late, Verifications verifications, Cancels cancels) {}
+public record Writes(WriteBacks holders, LateWrites late, Verifications verifications) {}

@@ -27,6 +27,14 @@ public interface ProviderGateway {
      */
     String render(CallOrder order);
 
+    /**
+     * Whether a stored request asks for this order and nothing else. Asked before it is sent: the database's user can write that text.
+     * Override it if {@link #render} may change between two releases.
+     */
+    default boolean isRequestFor(CallOrder order, String stored) {
+        return render(order).equals(stored);
+    }
+
     /** Sends {@code order.sentRequest()}, which must not be null, under the order's provider key. */
     ProviderReply send(CallOrder order);
 

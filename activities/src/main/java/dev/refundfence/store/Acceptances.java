@@ -13,6 +13,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import java.util.Map;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,18 @@ public final class Acceptances {
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
+    private final DailyLimits limits;
+
+    /** Without daily limits. */
+    public Acceptances(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+        this(transactions, contracts, new DailyLimits(Map.of()));
+    }
 
     /** {@code contracts}: the contract of a provider by its name; null for one that is not configured here. */
-    public Acceptances(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+    public Acceptances(
+            Transactions transactions, Function<String, @Nullable ProviderContract> contracts, DailyLimits limits) {
         this.transactions = transactions;
+        this.limits = limits;
         this.contracts = contracts;
     }
 
@@ -49,8 +58,22 @@ public final class Acceptances {
                     conflict.storedHash(),
                     conflict.givenHash());
         }
+        if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+            LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
+        }
         transactions.tell(new RefundNews.Asked(answer));
         return answer;
+    }
+
+    /** What is stored for this very request; else {@code refusal}, which is logged and counted. Stores nothing. */
+    public AcceptAnswer refuseUnlessStored(RefundRequest request, Refused refusal) {
+        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+        if (stored != null && !(stored instanceof Conflict)) {
+            return stored;
+        }
+        LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
+        transactions.tell(new RefundNews.Asked(refusal));
+        return refusal;
     }
 
     private AcceptAnswer answer(RefundRequest request) {
@@ -81,7 +104,7 @@ public final class Acceptances {
         PaymentsRecord payment = Balances.find(sql, request.key().scope().value(), request.paymentId());
         ProviderContract contract = payment == null ? null : contracts.apply(payment.getProvider());
         return switch (Admission.of(request, payment, contract)) {
-            case Admission.Admitted admitted -> Ending.commit(store(sql, admitted));
+            case Admission.Admitted admitted -> store(sql, admitted);
             case Admission.Faulty faulty -> Ending.rollBack(unlessStored(sql, request, faulty.answer()));
         };
     }
@@ -92,7 +115,7 @@ public final class Acceptances {
         return stored == null ? fault : stored;
     }
 
-    private static AcceptAnswer store(DSLContext sql, Admission.Admitted admitted) {
+    private Ending<AcceptAnswer> store(DSLContext sql, Admission.Admitted admitted) {
         sql.execute("SAVEPOINT before_the_job");
         long jobId = NewJob.ready(sql, admitted);
         RefusalCode refusal = refusal(sql, admitted);
@@ -101,9 +124,12 @@ public final class Acceptances {
             // claim's row.
             sql.execute("ROLLBACK TO SAVEPOINT before_the_job");
             recordAs(sql, Cause.REFUSED, NewJob.refused(sql, admitted, refusal));
-            return StoredRefusal.answer(refusal);
+            return Ending.commit(StoredRefusal.answer(refusal));
         }
-        return new Accepted(accepted(recordAs(sql, Cause.ACCEPTED, jobId)));
+        Refused overLimit = limits.count(sql, admitted.request());
+        return overLimit == null
+                ? Ending.commit(new Accepted(accepted(recordAs(sql, Cause.ACCEPTED, jobId))))
+                : Ending.rollBack(overLimit);
     }
 
     /** Reserves; answers why that is not allowed, else null. */

@@ -12,12 +12,14 @@ import dev.refundfence.refund.BeginAnswer.Paused;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -36,7 +38,7 @@ record BeginningCall(
 
     static final String DATABASE_CHANGED = "database_changed";
 
-    Ending<BeginAnswer> answer(Calls.Promise promise, Function<CallOrder, String> render) {
+    Ending<BeginAnswer> answer(Calls.Promise promise, Function<CallOrder, @Nullable String> request) {
         ProviderContract contract = promise.contract();
         if (contract == null || !job.getProviderAccount().equals(promise.account())) {
             return Ending.rollBack(new Paused(Claims.WRONG_ACCOUNT));
@@ -52,7 +54,16 @@ record BeginningCall(
         if (left.compareTo(contract.exchangeTimeout(requests)) < 0) {
             return Ending.rollBack(new LeaseTooShort(left));
         }
-        return Ending.commit(new Begun(mark(order(payment), ground, render), left));
+        CallOrder order = order(payment);
+        if (kind == NextAction.SEND) {
+            String text = request.apply(order);
+            if (text == null) {
+                return Ending.rollBack(new Paused(ReviewReason.REQUEST_ALTERED.word()));
+            }
+            order = Orders.sending(order, Objects.requireNonNullElse(order.sentRequest(), text));
+        }
+        mark(order, ground);
+        return Ending.commit(new Begun(order, left));
     }
 
     // A send must not begin after a dispute was committed, so it asks the locked row. A look-up only needs the
@@ -82,16 +93,14 @@ record BeginningCall(
     }
 
     /** Writes down that the call leaves now; the first send also fixes the words that every later one repeats to the byte. */
-    private CallOrder mark(CallOrder order, CallGround ground, Function<CallOrder, String> render) {
+    private void mark(CallOrder order, CallGround ground) {
         Attempts.begin(sql, fence, ground.now());
         if (kind == NextAction.RECONCILE) {
-            return order;
+            return;
         }
-        String stored = order.sentRequest();
-        String request = stored == null ? render.apply(order) : stored;
         Map<Field<?>, Object> first = new HashMap<>();
-        if (stored == null) {
-            first.put(REFUND_JOBS.SENT_REQUEST, request);
+        if (job.getSentRequest() == null) {
+            first.put(REFUND_JOBS.SENT_REQUEST, order.sentRequest());
         }
         if (job.getFirstSentAt() == null) {
             first.put(REFUND_JOBS.FIRST_SENT_AT, ground.now());
@@ -99,6 +108,5 @@ record BeginningCall(
         if (!first.isEmpty() && !FencedRow.update(sql, fence, first)) {
             throw new IllegalStateException("the row of " + fence + " changed under its lock");
         }
-        return Orders.sending(order, request);
     }
 }

@@ -43,10 +43,10 @@ public final class Calls {
      * Asks whether this claim's call may leave now. Only {@code Begun} lets it.
      *
      * @param kind what the claim was given for
-     * @param render the request as text, from the order; pure, called only for a refund that was never sent
+     * @param request the text to send, from the order; pure. Null if the order has a stored request that asks for something else
      * @throws IllegalStateException if the claim was given for the other kind of call
      */
-    public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, String> render) {
+    public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
         return ask(sql -> {
             RefundJobsRecord job = FencedRow.lock(sql, fence);
             if (job == null) {
@@ -58,7 +58,7 @@ public final class Calls {
             if (attempt.getCalledAt() != null) {
                 return Ending.rollBack(new AlreadyBegun());
             }
-            return new BeginningCall(sql, fence, kind, job, job.getLeaseUntil()).answer(promise(job), render);
+            return new BeginningCall(sql, fence, kind, job, job.getLeaseUntil()).answer(promise(job), request);
         });
     }
 

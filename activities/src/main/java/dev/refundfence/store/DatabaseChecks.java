@@ -1,8 +1,10 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -10,6 +12,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.output.ValidateResult;
 import org.jooq.DSLContext;
 import org.jooq.Record;
+import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseChecks {
 
     private static final int ONLY_ROW = 1;
+    private static final int COMMAND_DENIED = 1142;
+    private static final int NO_SUCH_TABLE = 1146;
 
     private final Transactions transactions;
     private final DatabaseLogin login;
@@ -52,13 +57,32 @@ public final class DatabaseChecks {
         return identityNotes();
     }
 
+    /** Whether the user is denied changes to the log of evidence. One that is not owns the schema, and can migrate it. */
+    public boolean isRestricted() {
+        return transactions.read(sql -> {
+            try {
+                sql.deleteFrom(PROVIDER_OBSERVATIONS)
+                        .where(DSL.falseCondition())
+                        .execute();
+                return false;
+            } catch (DataAccessException e) {
+                SQLException cause = e.getCause(SQLException.class);
+                return switch (cause == null ? 0 : cause.getErrorCode()) {
+                    case COMMAND_DENIED -> true;
+                    case NO_SUCH_TABLE -> false;
+                    default -> throw e;
+                };
+            }
+        });
+    }
+
     private @Nullable String schemaFault() {
         try {
             ValidateResult found = Schema.known(login).validateWithResult();
             return found.validationSuccessful
                     ? null
                     : "the schema is not the one that this version knows: " + found.getAllErrorMessages()
-                            + " Let the migrating user run the migration of this very version.";
+                            + " Run ./refunds migrate of this very version.";
         } catch (FlywayException e) {
             return "the schema's version cannot be read: " + e.getMessage()
                     + ". Grant SELECT on flyway_schema_history, or run the migration.";

@@ -6,6 +6,7 @@ import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import java.util.Optional;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Registers payments, once each: what was captured never changes afterwards. Thread-safe. */
 public final class Payments {
@@ -30,14 +31,17 @@ public final class Payments {
         }
     }
 
-    private String idOf(Payment payment) {
-        return transactions.read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
-                .from(PAYMENTS)
-                .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
-                .and(PAYMENTS.PROVIDER.eq(payment.at().provider()))
-                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.at().account()))
-                .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.at().providerPaymentId()))
-                .fetchSingle(PAYMENTS.PAYMENT_ID));
+    /** Null if its owner is another caller. */
+    private @Nullable String idOf(Payment payment) {
+        return transactions
+                .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
+                        .and(PAYMENTS.PROVIDER.eq(payment.at().provider()))
+                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.at().account()))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.at().providerPaymentId()))
+                        .fetchOptional(PAYMENTS.PAYMENT_ID))
+                .orElse(null);
     }
 
     /** The payment and its balance as they stand; empty if this caller has none of that id. */

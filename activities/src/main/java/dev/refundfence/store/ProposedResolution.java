@@ -26,9 +26,16 @@ record ProposedResolution(long id, Proposal proposal) {
                         moved == null ? null : moved.providerRefundId()))
                 .and(REVIEW_RESOLUTIONS.MOVED_MINOR.isNotDistinctFrom(moved == null ? null : moved.minor()))
                 .and(REVIEW_RESOLUTIONS.PROPOSED_BY.eq(proposal.proposedBy()))
-                .orderBy(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID)
+                .orderBy(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
+    }
+
+    /** Whether its refund has a newer proposal. */
+    static boolean isReplaced(DSLContext sql, ReviewResolutionsRecord row) {
+        return sql.fetchExists(
+                REVIEW_RESOLUTIONS,
+                REVIEW_RESOLUTIONS.JOB_ID.eq(row.getJobId()).and(REVIEW_RESOLUTIONS.ID.gt(row.getId())));
     }
 
     /** Stores what is proposed. */

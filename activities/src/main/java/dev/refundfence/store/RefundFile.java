@@ -88,11 +88,12 @@ public record RefundFile(
             @Nullable String reason,
             Instant at) {}
 
-    /** A row of {@code review_resolutions}. */
+    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. */
     public record Resolved(
             long id,
             long attempt,
             String resolution,
+            String effect,
             String evidence,
             String reason,
             @Nullable String providerRefundId,

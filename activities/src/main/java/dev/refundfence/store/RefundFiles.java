@@ -8,6 +8,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.observation.ObservationLog;
+import dev.refundfence.refund.Money;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.Record1;
@@ -44,6 +45,14 @@ final class RefundFiles {
                     REFUND_JOBS.UPDATED_AT,
                     REFUND_JOBS.CLOSED_AT)
             .mapping(RefundFile.Refund::new);
+
+    /** Of a row of review_resolutions that is joined with its refund. */
+    static final SelectField<String> EFFECT = DSL.row(
+                    REVIEW_RESOLUTIONS.RESOLUTION,
+                    REFUND_JOBS.AMOUNT_MINOR,
+                    REFUND_JOBS.CURRENCY,
+                    REVIEW_RESOLUTIONS.MOVED_MINOR)
+            .mapping((word, minor, currency, moved) -> Resolution.of(word).effect(new Money(minor, currency), moved));
 
     private RefundFiles() {}
 
@@ -122,6 +131,7 @@ final class RefundFiles {
                         REVIEW_RESOLUTIONS.ID,
                         REVIEW_RESOLUTIONS.ATTEMPT,
                         REVIEW_RESOLUTIONS.RESOLUTION,
+                        EFFECT,
                         REVIEW_RESOLUTIONS.EVIDENCE,
                         REVIEW_RESOLUTIONS.REASON,
                         REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
@@ -132,6 +142,8 @@ final class RefundFiles {
                         REVIEW_RESOLUTIONS.APPROVED_AT,
                         REVIEW_RESOLUTIONS.APPLIED_AT)
                 .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(jobId))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .limit(MOST)

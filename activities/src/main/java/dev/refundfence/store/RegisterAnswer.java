@@ -1,5 +1,7 @@
 package dev.refundfence.store;
 
+import org.jspecify.annotations.Nullable;
+
 /** What registering a payment answers. */
 public sealed interface RegisterAnswer {
 
@@ -12,11 +14,14 @@ public sealed interface RegisterAnswer {
     /** The id is taken by a payment that differs. Nothing was changed. */
     record Conflict(StoredPayment stored) implements RegisterAnswer {}
 
-    /** This caller has the provider's payment already, under the id {@code paymentId}. Nothing was stored. */
-    record RegisteredAs(String paymentId) implements RegisterAnswer {
+    /** The provider's payment is registered already, as {@code paymentId}; null if by another caller. Nothing was stored. */
+    record RegisteredAs(@Nullable String paymentId) implements RegisterAnswer {
 
         /** The same for the caller. */
         public String message() {
+            if (paymentId == null) {
+                return "provider_payment_id is registered by another caller; only its owner can refund a payment";
+            }
             return "provider_payment_id is registered already, as payment_id " + paymentId
                     + "; one payment has one balance: ask for refunds of that one";
         }

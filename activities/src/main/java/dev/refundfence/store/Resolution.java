@@ -1,7 +1,9 @@
 package dev.refundfence.store;
 
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** What a person may decide about a refund. The words are those of {@code review_resolutions.resolution}. */
 public enum Resolution {
@@ -32,6 +34,21 @@ public enum Resolution {
         return switch (this) {
             case CONFIRM_NOTHING_MOVED, SEND_AGAIN -> true;
             case CONFIRM_SUCCEEDED, LOOK_UP_AGAIN -> false;
+        };
+    }
+
+    /**
+     * What it does to the money, as {@code book 15.00 EUR}. An approval repeats these words.
+     *
+     * @param movedMinor what is said to have moved, in minor units; null if as ordered
+     */
+    String effect(Money ordered, @Nullable Long movedMinor) {
+        return switch (this) {
+            case CONFIRM_SUCCEEDED ->
+                "book " + (movedMinor == null ? ordered : new Money(movedMinor, ordered.currency()));
+            case CONFIRM_NOTHING_MOVED -> "release " + ordered;
+            case SEND_AGAIN -> "send " + ordered;
+            case LOOK_UP_AGAIN -> "none";
         };
     }
 

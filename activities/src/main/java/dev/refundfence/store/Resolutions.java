@@ -1,5 +1,9 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -14,6 +18,7 @@ import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
+import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +39,8 @@ public final class Resolutions {
 
     /**
      * Stores the proposal, to be approved by another person. Refusals are not stored. May be repeated, also after a
-     * {@link CommitUnknownException}: the same words of the same person about the same attempt are the same proposal.
+     * {@link CommitUnknownException}: the same words of the same person about the same attempt are the same proposal,
+     * until a newer one replaces it.
      */
     public ResolutionAnswer propose(Proposal proposal) {
         return transactions.end(sql -> ask(sql, proposal, stored -> Ending.commit(new AwaitingApproval(stored.id()))));
@@ -60,10 +66,24 @@ public final class Resolutions {
             return Ending.rollBack(refusal);
         }
         return then.apply(
-                same == null ? ProposedResolution.add(sql, proposal) : new ProposedResolution(same.getId(), proposal));
+                same == null || ProposedResolution.isReplaced(sql, same)
+                        ? ProposedResolution.add(sql, proposal)
+                        : new ProposedResolution(same.getId(), proposal));
     }
 
-    /** Applies what somebody else proposed. May be repeated, also after a {@link CommitUnknownException}. */
+    /** What a proposal does to the money, as {@code book 15.00 EUR}; null if there is none of that id. It never changes. */
+    public @Nullable String effect(long id) {
+        return transactions
+                .read(sql -> sql.select(RefundFiles.EFFECT)
+                        .from(REVIEW_RESOLUTIONS)
+                        .join(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                        .where(REVIEW_RESOLUTIONS.ID.eq(id))
+                        .fetchOptional(Record1::value1))
+                .orElse(null);
+    }
+
+    /** Applies what somebody else proposed, unless a newer proposal has replaced it. May be repeated, also after a {@link CommitUnknownException}. */
     public ResolutionAnswer approve(long id, String approver) {
         ReviewResolutionsRecord row = transactions.read(sql -> ProposedResolution.find(sql, id));
         if (row == null) {
@@ -88,6 +108,9 @@ public final class Resolutions {
                     row == null
                             ? new NotFound()
                             : new AlreadyApplied(id, Jobs.read(sql, jobId).status()));
+        }
+        if (ProposedResolution.isReplaced(sql, row)) {
+            return Ending.rollBack(new ReviewChanged(RefundState.of(job.getState()), new Attempt(job.getAttempt())));
         }
         RefundState seen = ProposedResolution.stateSeen(sql, row, RefundState.of(job.getState()));
         ProposedResolution proposed = ProposedResolution.of(row, seen);

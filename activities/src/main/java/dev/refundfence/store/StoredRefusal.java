@@ -32,7 +32,10 @@ final class StoredRefusal {
                     PAYMENT_UNKNOWN,
                     CURRENCY_MISMATCH,
                     PROVIDER_UNKNOWN,
-                    AMOUNT_INVALID ->
+                    AMOUNT_INVALID,
+                    SIGNATURE_MISSING,
+                    SIGNATURE_INVALID,
+                    DAILY_LIMIT_EXCEEDED ->
                 throw new IllegalArgumentException(code.word() + " is a fault of the request and never stored");
         };
     }

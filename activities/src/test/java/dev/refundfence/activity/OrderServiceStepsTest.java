@@ -20,6 +20,7 @@ import dev.refundfence.workflow.contract.RegisterResult;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestActivityEnvironment;
 import io.temporal.testing.TestEnvironmentOptions;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,10 +44,12 @@ class OrderServiceStepsTest {
                 .build());
         temporal.registerActivitiesImplementations(
                 new Worker(store.pool, new FakeProvider()).activities(),
-                new PaymentActivityImpl(new Registrations(
-                        new Payments(store.transactions),
-                        StoreFixture::account,
-                        (provider, payment) -> LedgerPayment.of(payment))));
+                new PaymentActivityImpl(
+                        new OrderVerifier(Map.of(), true),
+                        new Registrations(
+                                new Payments(store.transactions),
+                                StoreFixture::account,
+                                (provider, payment) -> LedgerPayment.of(payment))));
         steps = temporal.newActivityStub(RefundActivities.class);
         payments = temporal.newActivityStub(PaymentActivity.class);
     }

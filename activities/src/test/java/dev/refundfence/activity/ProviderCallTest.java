@@ -220,4 +220,16 @@ class ProviderCallTest {
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
         return fence;
     }
+
+    @Test
+    void stored_request_that_is_not_the_order_is_never_sent_and_goes_to_a_person() {
+        Fence fence = store.held();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
+
+        worker.conclude(fence, worker.send(fence));
+
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
+        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo("request_altered");
+    }
 }

@@ -28,6 +28,7 @@ import dev.refundfence.workflow.contract.RefundActivities.DecideRequest;
 import dev.refundfence.workflow.contract.RefundActivities.DecideResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -39,6 +40,7 @@ final class Worker {
     private final AtomicLong nanos = new AtomicLong();
     final Queue<RefundNews> news = new ConcurrentLinkedQueue<>();
     private final Acceptances acceptances;
+    private final Cancels cancels;
     private final EvidenceClaims claims;
     private final ProviderCall call;
     private final Decider decider;
@@ -60,15 +62,14 @@ final class Worker {
         call = new ProviderCall(calls, provider.alone(), keeper, nanos::get);
         decider = new Decider(receipts, new Cases(transactions), provider.alone());
         writes = new Writes(
-                new WriteBacks(transactions, "worker-1"),
-                new LateWrites(transactions, "worker-1"),
-                verifications,
-                new Cancels(transactions));
+                new WriteBacks(transactions, "worker-1"), new LateWrites(transactions, "worker-1"), verifications);
+        cancels = new Cancels(transactions);
     }
 
     /** The same steps, for Temporal. */
     RefundActivities activities() {
-        return new RefundActivitiesImpl(acceptances, call, decider, writes);
+        return new RefundActivitiesImpl(
+                new OrderSteps(new OrderVerifier(Map.of(), true), acceptances, cancels), call, decider, writes);
     }
 
     ClaimAnswer claim(long jobId, UUID claimId) {

@@ -152,7 +152,7 @@ class AcceptanceTest {
         RefundRequest tooMuch = StoreFixture.request(payment, 10_001);
         Refused refused = (Refused) store.acceptances.accept(tooMuch);
         assertThat(refused.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
-        store.rows.execute("UPDATE payments SET captured_minor = 20000 WHERE payment_id = '" + payment + "'");
+        store.asOwner("UPDATE payments SET captured_minor = 20000 WHERE payment_id = '" + payment + "'");
         assertThat(store.acceptances.accept(tooMuch)).isEqualTo(refused);
         long job = store.rows.jobId(tooMuch.key());
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("exceeds_refundable");

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import java.util.List;
+import org.flywaydb.core.Flyway;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +44,12 @@ class SchemaTest {
                 "DELETE FROM provider_switch_changes",
                 "DELETE FROM refund_jobs",
                 "DELETE FROM payments",
+                "UPDATE payments SET provider_payment_id = 'x'",
+                "UPDATE payments SET captured_minor = 1",
+                "UPDATE refund_jobs SET amount_minor = 1",
+                "UPDATE refund_jobs SET payment_id = 'x'",
+                "UPDATE refund_jobs SET provider_key = 'x'",
+                "UPDATE review_resolutions SET moved_minor = 1",
                 "DROP TABLE refund_transitions",
                 "UPDATE flyway_schema_history SET success = 0"
             })
@@ -84,7 +94,7 @@ class SchemaTest {
             })
     void check_of_a_refund_refuses_what_the_table_of_transitions_does_not_have(String check, String change) {
         long job = store.accepted();
-        assertThatThrownBy(() -> store.rows.execute("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
+        assertThatThrownBy(() -> store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
                 .isInstanceOf(DatabaseFailedException.class)
                 .hasMessageContaining(check);
     }
@@ -99,9 +109,44 @@ class SchemaTest {
             })
     void check_of_a_payment_refuses_an_impossible_balance(String check, String change) {
         String payment = store.payment();
-        assertThatThrownBy(() ->
-                        store.rows.execute("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
+        assertThatThrownBy(
+                        () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
                 .isInstanceOf(DatabaseFailedException.class)
                 .hasMessageContaining(check);
+    }
+
+    @Test
+    void owner_of_a_schema_is_told_from_the_restricted_user_also_before_there_are_tables() {
+        assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
+                .isTrue();
+        for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
+            DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
+            try (var pool = Databases.pool(owner, "owner", 1)) {
+                assertThat(new DatabaseChecks(new Transactions(pool), owner).isRestricted())
+                        .isFalse();
+            }
+        }
+    }
+
+    @Test
+    void upgrade_takes_back_the_right_to_change_an_order() {
+        SchemaAccess access = store.server.freshSchema();
+        Flyway.configure()
+                .dataSource(access.url(), access.migrationUser(), access.migrationPassword())
+                .target("8")
+                .load()
+                .migrate();
+        try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
+            owner.execute("GRANT UPDATE ON refund_jobs TO '" + access.user() + "'@'%'");
+        }
+
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+
+        try (var application = DSL.using(access.url(), access.user(), access.password())) {
+            application.execute("UPDATE refund_jobs SET attempt = 1");
+            assertThatThrownBy(() -> application.execute("UPDATE refund_jobs SET amount_minor = 1"))
+                    .hasMessageContaining("denied");
+        }
     }
 }

@@ -213,6 +213,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case CancelAnswer.InProgress p -> "in progress";
             case CancelAnswer.AlreadyBegun b -> "already begun";
             case CancelAnswer.NotFound n -> "not found";
+            case CancelAnswer.SignatureInvalid s -> "signature invalid";
         };
     }
 

@@ -281,10 +281,14 @@ public final class StoreFixture implements AutoCloseable {
 
     /** As if everything that nobody weighed had waited for so long; {@code ago}: as in INTERVAL. The application's user may not. */
     public void wasTold(long jobId, String ago) {
+        asOwner("UPDATE unread_evidence SET since = since - INTERVAL " + ago + " WHERE job_id = " + jobId);
+    }
+
+    /** For what the application's user may not do. */
+    public void asOwner(String statement) {
         DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
-            new Rows(new Transactions(owner))
-                    .execute("UPDATE unread_evidence SET since = since - INTERVAL " + ago + " WHERE job_id = " + jobId);
+            new Rows(new Transactions(owner)).execute(statement);
         }
     }
 

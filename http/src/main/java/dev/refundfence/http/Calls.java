@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
@@ -103,7 +104,8 @@ public final class Calls {
                 CallProblem.BODY_TOO_LARGE, "a body has at most " + most + " bytes; this one has more");
     }
 
-    private static boolean isJson(String contentType) {
+    /** Whether a Content-Type, null for none, is application/json. */
+    public static boolean isJson(@Nullable String contentType) {
         if (contentType == null) {
             return false;
         }

@@ -65,6 +65,8 @@ public final class Child {
         ProcessBuilder builder = new ProcessBuilder(line)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(command.log().toFile()));
+        // It can drop every table, and no child needs it.
+        builder.environment().remove("REFUNDS_DB_MIGRATION_PASSWORD");
         builder.environment().putAll(command.environment());
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());

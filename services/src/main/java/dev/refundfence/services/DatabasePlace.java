@@ -24,6 +24,6 @@ public record DatabasePlace(Path folder, int port, boolean durable) {
 
     /** The same for one kind of server: each kind has files that no other can read. */
     DatabasePlace within(String name) {
-        return new DatabasePlace(Folders.create(folder.resolve(name)), port, durable);
+        return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable);
     }
 }

@@ -35,7 +35,7 @@ public final class DetachedStack {
      * @throws ServiceMissingException if the owner ends before; its own words are in what was told
      */
     public StackState start(Progress progress) {
-        Path log = Folders.create(folder).resolve("stack.log");
+        Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
         Optional<Map<String, String>> containers = Compose.up(progress, folder);
         Process owner = launch(log, containers.orElse(Map.of()));

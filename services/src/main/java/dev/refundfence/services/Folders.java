@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,15 @@ public final class Folders {
             return Files.createDirectories(folder.toAbsolutePath().normalize());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make the folder " + folder, e);
+        }
+    }
+
+    /** Only its owner can look into it, also if it was there before. */
+    static Path createPrivate(Path folder) {
+        try {
+            return Files.setPosixFilePermissions(create(folder), PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot close the folder " + folder + " to others", e);
         }
     }
 

@@ -1,6 +1,14 @@
 package dev.refundfence.services;
 
-import io.temporal.testserver.TestServer;
+import io.grpc.Server;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc;
+import io.temporal.internal.testservice.TestServicesStarter;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /** Temporal's test server inside this JVM: enough to run workflows, and nothing to look at them by. */
@@ -8,17 +16,37 @@ final class InJvmTemporal {
     private InJvmTemporal() {}
 
     /** Without time skipping: our workflows wait for real databases and providers. */
-    @SuppressWarnings("resource") // Closed by the server's own close.
     static TemporalServer start(int port) {
         int chosen = port == 0 ? Ports.free() : port;
-        TestServer.PortBoundTestServer server = TestServer.createPortBoundServer(chosen, true);
+        Runnable close = listen(chosen);
         String address = "127.0.0.1:" + chosen;
         TemporalProbe probe = new TemporalProbe(address, "default");
         if (!probe.awaitNamespace(Duration.ofSeconds(30), () -> true)) {
-            server.close();
+            close.run();
             throw new ServiceMissingException("the Temporal test server inside this JVM does not answer at " + address);
         }
         probe.registerSearchAttributes();
-        return TemporalServer.embedded(address, server::close);
+        return TemporalServer.embedded(address, close);
+    }
+
+    /** As {@code TestServer.createPortBoundServer}, which listens on all interfaces. Answers what stops it. */
+    private static Runnable listen(int port) {
+        TestServicesStarter temporal = new TestServicesStarter(true, 0);
+        HealthStatusManager health = new HealthStatusManager();
+        health.setStatus(WorkflowServiceGrpc.SERVICE_NAME, ServingStatus.SERVING);
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .addService(health.getHealthService());
+        temporal.getServices().forEach(builder::addService);
+        try {
+            Server server = builder.build().start();
+            return () -> {
+                server.shutdownNow();
+                temporal.close();
+            };
+        } catch (IOException e) {
+            temporal.close();
+            throw new ServiceMissingException("the Temporal test server cannot listen on port " + port, e);
+        }
     }
 }

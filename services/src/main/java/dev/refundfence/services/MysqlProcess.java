@@ -57,10 +57,11 @@ final class MysqlProcess {
         int port = place.port() == 0 ? Ports.free() : place.port();
         String password = Randoms.letters(24);
         int logged = Folders.lines(log(place)).size();
+        Path adminFile = adminFile(password);
         Child child = Child.start(
                 new Child.Command(
                         program.mysql() ? "mysqld" : "mariadbd",
-                        arguments(port, adminFile(password)),
+                        arguments(port, adminFile),
                         program.environment(),
                         log(place)),
                 STOP);
@@ -74,6 +75,8 @@ final class MysqlProcess {
         } catch (ServiceMissingException e) {
             child.stop();
             throw e;
+        } finally {
+            Folders.delete(adminFile);
         }
     }
 
@@ -108,15 +111,16 @@ final class MysqlProcess {
         return arguments;
     }
 
-    /** Run by the server at each start: a user for us with a new password, so that none has to be kept. */
+    /** Run by the server at each start: a user for us with a new password, so that none has to be kept. The installers leave root without one. */
     private Path adminFile(String password) {
         Path file = place.folder().resolve("admin.sql");
         String user = "'" + ADMIN + "'@'127.0.0.1'";
-        Folders.write(file, """
+        KeptAccess.write(file, List.of("""
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
                 ALTER USER %1$s IDENTIFIED BY '%2$s';
                 GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
-                """.formatted(user, password));
+                DROP USER IF EXISTS 'root'@'localhost', 'root'@'127.0.0.1', 'root'@'::1', ''@'localhost';
+                """.formatted(user, password)));
         return file;
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 
 /**
  * Database, Temporal, ledger and application on this machine, each a process of its own. Whatever was started is stopped in the
@@ -44,14 +45,17 @@ public final class Stack implements AutoCloseable {
     /**
      * Starts everything and waits until it is ready; every choice and step is told.
      *
+     * @param migrate makes the application's tables; the application is not given the password for that
      * @throws ServiceMissingException if a part cannot be had or a port is taken; what had been started is stopped again
      */
-    public static Stack start(Progress progress, StackPlan plan) {
+    public static Stack start(Progress progress, StackPlan plan, Consumer<SchemaAccess> migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
         try {
             Stack stack = new Stack(progress, plan, services(progress, plan, started));
             started.push(stack.application::stop);
-            List.of(stack.ledger.launch(), stack.application.launch()).forEach(JavaService::awaitReady);
+            JavaService ledger = stack.ledger.launch();
+            migrate.accept(stack.applicationSchema());
+            List.of(ledger, stack.application.launch()).forEach(JavaService::awaitReady);
             return stack;
         } catch (RuntimeException e) {
             started.forEach(Runnable::run);
@@ -61,6 +65,7 @@ public final class Stack implements AutoCloseable {
 
     private static Services services(Progress progress, StackPlan plan, Deque<Runnable> started) {
         refuseBusyPorts(plan);
+        Folders.createPrivate(plan.folder());
         TemporalPlace place = new TemporalPlace(
                 Folders.create(plan.folder().resolve("temporal")),
                 plan.port(StackPort.TEMPORAL),

@@ -31,6 +31,9 @@ record StackSettings(
     private static final int SECRET_LETTERS = 64;
     private static final int WEBHOOK_SECRET_LETTERS = 48;
 
+    private static final Map<String, String> LOOPBACK =
+            Map.of("SERVER_ADDRESS", "127.0.0.1", "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
+
     /** What the application is told of the others. */
     record Peers(
             String temporalAddress, String namespace, String ledgerSecret, String webhookSecret, StackClient client) {}
@@ -49,6 +52,7 @@ record StackSettings(
         StackOperators operators = StackOperators.fresh();
         Map<String, String> environment = new HashMap<>(applicationVariables(plan, refunds, peers));
         environment.putAll(operators.variables());
+        environment.putAll(LOOPBACK);
         environment.putAll(plan.settings());
         return new StackSettings(
                 refunds,
@@ -107,8 +111,6 @@ record StackSettings(
                 Map.entry("REFUNDS_DB_URL", schema.url()),
                 Map.entry("REFUNDS_DB_USER", schema.user()),
                 Map.entry("REFUNDS_DB_PASSWORD", schema.password()),
-                Map.entry("REFUNDS_DB_MIGRATION_USER", schema.migrationUser()),
-                Map.entry("REFUNDS_DB_MIGRATION_PASSWORD", schema.migrationPassword()),
                 Map.entry("TEMPORAL_ADDRESS", peers.temporalAddress()),
                 Map.entry("TEMPORAL_NAMESPACE", peers.namespace()),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", "http://127.0.0.1:" + plan.port(StackPort.LEDGER)),
@@ -123,6 +125,7 @@ record StackSettings(
 
     private static JavaService.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
         Map<String, String> environment = new HashMap<>(ledgerVariables(plan, schema, peers));
+        environment.putAll(LOOPBACK);
         // The only one of the application's settings that is about java and not about refunds.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
         return new JavaService.Recipe(

@@ -134,4 +134,11 @@ class DatabaseServerTest {
             statement.execute(sql);
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void root_does_not_get_in_without_a_password(Kind kind) {
+        assertThatThrownBy(() -> run(kind.server().freshSchema().url(), "root", "", "SELECT 1"))
+                .hasMessageContaining("denied");
+    }
 }

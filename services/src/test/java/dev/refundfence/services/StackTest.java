@@ -25,7 +25,7 @@ class StackTest {
     /** A stack in a JVM of its own that can be stopped and killed. */
     static final class Owner {
         public static void main(String[] arguments) {
-            Stack stack = Stack.start(Progress.to(System.out), StackPlan.passing(Path.of(arguments[0])));
+            Stack stack = Stack.start(Progress.to(System.out), StackPlan.passing(Path.of(arguments[0])), schema -> {});
             long first = stack.applicationProcess().orElseThrow().pid();
             stack.killApplication();
             stack.startApplication();
@@ -77,7 +77,7 @@ class StackTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             StackPlan plan = new StackPlan(
                     home, Map.of(StackPort.LEDGER, taken.getLocalPort()), TemporalPlace.Keeping.MEMORY, Map.of());
-            assertThatThrownBy(() -> Stack.start(line -> {}, plan))
+            assertThatThrownBy(() -> Stack.start(line -> {}, plan, schema -> {}))
                     .isInstanceOf(ServiceMissingException.class)
                     .hasMessageContaining("port " + taken.getLocalPort())
                     .hasMessageContaining("STACK_LEDGER_PORT");

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
             DemoCommand.class,
             Up.class,
             Down.class,
+            Migrate.class,
             Serve.class,
             Ledger.class,
             Submit.class,

@@ -4,6 +4,7 @@ import dev.refundfence.services.StackOperators;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 record OperatorLogin(String url, String name, String password) {
 
+    private static final Pattern LOOPBACK = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
+
     /** Refuses what is missing with an {@link IllegalArgumentException} that names the variable. */
     static OperatorLogin find(Map<String, String> given, Path folder) {
         String url = ApplicationUrl.find(given, folder);
+        if (!url.startsWith("https://") && !LOOPBACK.matcher(url).matches()) {
+            throw new IllegalArgumentException(
+                    "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
+                            + " your password would travel unencrypted");
+        }
         String name = given.get("REFUNDS_OPERATOR");
         String password = given.get("REFUNDS_OPERATOR_PASSWORD");
         if (name != null && password != null) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -141,18 +142,77 @@ final class Review implements Runnable {
         return outcome(json, desk.post("/reviews/" + name + "/resolutions", decided.body(seen)));
     }
 
-    @Command(name = "approve", mixinStandardHelpOptions = true, description = "Approves what another person proposed.")
+    /** What the approver was shown. */
+    static final class Shown {
+        @Option(
+                names = "--proposal",
+                required = true,
+                paramLabel = "ID",
+                description = "The proposal that you looked at.")
+        long proposal;
+
+        @Option(
+                names = "--effect",
+                required = true,
+                description = "What it does to the money, as shown: 'book 15.00 EUR'.")
+        String effect = "";
+    }
+
+    @Command(
+            name = "approve",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Approves what another person proposed.",
+                "Without --proposal and --effect it shows the proposal and the command that approves it."
+            })
     int approve(
             @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
+            @ArgGroup(exclusive = false) @Nullable Shown shown,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
         DeskClient desk = DeskClient.ofEnvironment();
-        JsonNode review = waiting(desk, scope, key);
-        JsonNode proposed = review == null ? null : review.path("awaiting_approval");
-        if (proposed == null || proposed.isNull()) {
-            throw new RefusedException("not_found: nothing waits for approval about " + key);
+        JsonNode file = desk.get("/refunds/" + name(desk, scope, key));
+        if (shown == null) {
+            JsonNode proposal = openProposal(file);
+            if (proposal == null) {
+                throw new RefusedException("not_found: nothing waits for approval about " + key);
+            }
+            say(json, proposal, () -> tellProposal(file.path("refund"), proposal));
+            throw new IllegalArgumentException(
+                    "nothing was approved: name what you approve with --proposal and --effect");
         }
-        return outcome(json, desk.post("/resolutions/" + proposed.asLong() + "/approve", Map.of()));
+        if (file.path("resolutions")
+                .valueStream()
+                .noneMatch(one -> one.path("id").asLong() == shown.proposal)) {
+            throw new RefusedException("not_found: " + key + " has no proposal " + shown.proposal);
+        }
+        return outcome(json, desk.post("/resolutions/" + shown.proposal + "/approve", Map.of("effect", shown.effect)));
+    }
+
+    /** The newest proposal, if it is about the present attempt and not applied; else null. */
+    private static @Nullable JsonNode openProposal(JsonNode file) {
+        JsonNode newest = file.path("resolutions").path(file.path("resolutions").size() - 1);
+        return newest.path("applied_at").isNull()
+                        && newest.path("attempt").equals(file.path("refund").path("attempt"))
+                ? newest
+                : null;
+    }
+
+    private void tellProposal(JsonNode refund, JsonNode proposal) {
+        out().printf("%nWaits for approval%n");
+        Cells.fields(out(), proposal);
+        out().printf(
+                        "%nTo approve it:%n  ./refunds review approve --scope=%s --proposal %s --effect %s -- %s%n",
+                        shellWord(refund.path("scope")),
+                        proposal.path("id").asLong(),
+                        shellWord(proposal.path("effect")),
+                        shellWord(refund.path("operation_key")));
+    }
+
+    /** The line is pasted into a shell. */
+    private static String shellWord(JsonNode value) {
+        String word = value.asString("").replaceAll("[^A-Za-z0-9._:@ -]", "_");
+        return word.contains(" ") ? "'" + word + "'" : word;
     }
 
     private int outcome(boolean json, JsonNode outcome) {
@@ -200,11 +260,16 @@ final class Review implements Runnable {
                         "id",
                         "attempt",
                         "resolution",
+                        "effect",
                         "evidence",
                         "reason",
                         "proposed_by",
                         "approved_by",
                         "applied_at"));
+        JsonNode proposal = openProposal(file);
+        if (proposal != null) {
+            tellProposal(file.path("refund"), proposal);
+        }
     }
 
     /** {@code scope/key} as it stands in a path; the scope is looked for where it is not given. */

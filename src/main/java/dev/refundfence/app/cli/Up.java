@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.DetachedStack;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -29,6 +30,11 @@ final class Up implements Callable<Integer> {
     @Option(names = "--foreground", description = "Stay in this terminal; Ctrl-C stops everything.")
     private boolean foreground;
 
+    @Option(
+            names = "--all-interfaces",
+            description = "Let other machines reach the application's port. Everything else stays on 127.0.0.1.")
+    private boolean allInterfaces;
+
     @Override
     public Integer call() throws InterruptedException {
         Progress progress = Progress.to(System.out);
@@ -42,9 +48,14 @@ final class Up implements Callable<Integer> {
         return foreground ? own(progress) : detach(progress);
     }
 
-    private static int detach(Progress progress) throws InterruptedException {
-        StackState state =
-                new DetachedStack(StackFolder.path(), Main.class.getName(), "up", "--foreground").start(progress);
+    private int detach(Progress progress) throws InterruptedException {
+        StackState state = new DetachedStack(
+                        StackFolder.path(),
+                        Main.class.getName(),
+                        "up",
+                        "--foreground",
+                        "--all-interfaces=" + allInterfaces)
+                .start(progress);
         print(state.addresses(), System.out);
         sayOperators(progress);
         progress.say("./refunds down stops it");
@@ -52,8 +63,10 @@ final class Up implements Callable<Integer> {
     }
 
     /** Runs until this process is told to end; stopping in order is the stack's own business. */
-    private static int own(Progress progress) throws InterruptedException {
-        try (Stack stack = Stack.start(progress, StackPlan.kept(StackFolder.path()))) {
+    private int own(Progress progress) throws InterruptedException {
+        StackPlan plan = StackPlan.kept(StackFolder.path());
+        try (Stack stack = Stack.start(
+                progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStart::migrate)) {
             print(stack.addresses(), System.out);
             StackState.ofThisProcess(stack.addresses()).save(StackFolder.path());
             new CountDownLatch(1).await();

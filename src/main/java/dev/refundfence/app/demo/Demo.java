@@ -1,5 +1,6 @@
 package dev.refundfence.app.demo;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
@@ -47,7 +48,7 @@ public final class Demo {
         long started = System.nanoTime();
         Path folder = wish.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
-        try (Stack stack = Stack.start(Progress.to(out), plan(folder))) {
+        try (Stack stack = Stack.start(Progress.to(out), plan(folder), DatabaseStart::migrate)) {
             clean = demonstrate(stack);
             out.printf(
                     "took %d s%n", Duration.ofNanos(System.nanoTime() - started).toSeconds());

@@ -70,8 +70,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
 
     private Submission.Result submit(List<RefundOrder> orders) {
         Runnable half = kill ? this::killAndRestart : () -> {};
-        try (Submission submission =
-                Submission.to(stack.temporal().address(), stack.temporal().namespace())) {
+        try (Submission submission = Submission.to(
+                stack.temporal().address(),
+                stack.temporal().namespace(),
+                stack.client().secret())) {
             return submission.submit(orders, half);
         }
     }

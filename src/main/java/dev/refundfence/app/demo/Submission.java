@@ -86,12 +86,12 @@ final class Submission implements AutoCloseable {
         this.client = client;
     }
 
-    static Submission to(String address, String namespace) {
+    static Submission to(String address, String namespace, String secret) {
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
         WorkflowClientOptions options =
                 WorkflowClientOptions.newBuilder().setNamespace(namespace).build();
-        return new Submission(stubs, new RefundClient(WorkflowClient.newInstance(stubs, options)));
+        return new Submission(stubs, new RefundClient(WorkflowClient.newInstance(stubs, options), secret));
     }
 
     /** Asks for all of them; {@code half} runs in a thread of its own when half of them are answered, and has ended when this returns. */

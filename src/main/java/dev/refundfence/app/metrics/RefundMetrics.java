@@ -4,6 +4,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.RefundListener;
@@ -37,6 +38,9 @@ class RefundMetrics implements RefundListener {
         this.registry = registry;
         this.lookupShares = new LookupShares(registry);
         // Alerts ask whether these grew. Prometheus sees no growth in a counter that begins at one.
+        startAtZero("refund.requests", "answer", RefusalCode.DAILY_LIMIT_EXCEEDED.word());
+        startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_MISSING.word());
+        startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
         startAtZero("refund.excess");

@@ -72,6 +72,8 @@ final class Intake {
                         OrderProblem.IN_PROGRESS,
                         "somebody is at work on it; ask again, and it is cancelled or was sent",
                         busy.retryAfter());
+            case CancelAnswer.SignatureInvalid never ->
+                throw new IllegalStateException("the store checks no signatures");
             case CancelAnswer.NotFound unknown ->
                 throw RefundsController.notFound(key.operationKey().value());
         };

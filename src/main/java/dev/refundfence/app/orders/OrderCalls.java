@@ -89,7 +89,8 @@ final class OrderCalls {
                             OrderProblem.PROVIDER_UNKNOWN,
                             OrderProblem.AMOUNT_INVALID,
                             OrderProblem.PAYMENT_DISPUTED,
-                            OrderProblem.EXCEEDS_REFUNDABLE)),
+                            OrderProblem.EXCEEDS_REFUNDABLE,
+                            OrderProblem.DAILY_LIMIT_EXCEEDED)),
             new DocumentedCall(
                     "RefundsController.show",
                     "Look a refund up",

@@ -60,7 +60,17 @@ final class Desk {
                         : resolutions.applyAlone(proposal));
     }
 
-    Outcome approve(long id, String operator) {
+    /** {@code effect}: what the approver was shown that it does to the money. */
+    Outcome approve(long id, String effect, String operator) {
+        String proposed = resolutions.effect(id);
+        if (proposed == null) {
+            return told(new NotFound());
+        }
+        if (!proposed.equals(effect)) {
+            throw new ProblemException(
+                    DeskProblem.REVIEW_CHANGED,
+                    "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
+        }
         return told(resolutions.approve(id, operator));
     }
 
@@ -73,7 +83,8 @@ final class Desk {
                 throw new ProblemException(
                         DeskProblem.REVIEW_CHANGED,
                         "look again: the refund is " + now.state().word() + " at attempt "
-                                + now.attempt().number() + ", or evidence came that nobody weighed, or a failed refund"
+                                + now.attempt().number() + ", or a newer proposal was made"
+                                + ", or evidence came that nobody weighed, or a failed refund"
                                 + " lacks the provider's own proof of that success");
             case TooEarly early ->
                 throw new ProblemException(

@@ -1,27 +1,37 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.Waking;
+import dev.refundfence.http.Problem;
 import dev.refundfence.store.Resolutions;
 import dev.refundfence.store.Reviews;
+import io.github.bucket4j.TimeMeter;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.CsrfConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
-import org.springframework.security.core.userdetails.User;
-import org.springframework.security.core.userdetails.UserDetailsService;
-import org.springframework.security.core.userdetails.UsernameNotFoundException;
-import org.springframework.security.crypto.factory.PasswordEncoderFactories;
-import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
+import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
 
 /** Who gets to the desk, and as what. Everything outside of {@code /operator/v1} stays as it is. */
 @Configuration(proxyBeanMethods = false)
@@ -33,29 +43,33 @@ class DeskConfiguration {
     }
 
     @Bean
-    PasswordEncoder operatorPasswords() {
-        return PasswordEncoderFactories.createDelegatingPasswordEncoder();
+    Logins logins(RefundsProperties properties) {
+        return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
     }
 
-    /** By the name as it is configured, whatever capitals were typed: that name is what is recorded. */
+    /** The principal is the name as it is configured, whatever capitals were typed: that name is what is recorded. */
     @Bean
-    UserDetailsService operators(RefundsProperties properties) {
-        return name -> properties.operators().stream()
-                .filter(operator -> operator.name().equalsIgnoreCase(name))
-                .findFirst()
-                .map(operator -> User.withUsername(operator.name())
-                        .password(operator.password())
-                        .authorities(operator.roles().toArray(String[]::new))
-                        .build())
-                .orElseThrow(() -> new UsernameNotFoundException("no such operator"));
+    AuthenticationManager operators(Logins logins) {
+        return login -> {
+            Operator operator = logins.check(
+                    login.getName(), String.valueOf(login.getCredentials()), String.valueOf(login.getDetails()));
+            return UsernamePasswordAuthenticationToken.authenticated(
+                    operator.name(), null, AuthorityUtils.createAuthorityList(operator.roles()));
+        };
     }
 
-    // No CSRF tokens: there is no session and no cookie that another page could ride on, every request carries its
-    // credentials, and a body must be JSON, which no form of another page can send without asking first.
     @Bean
-    SecurityFilterChain deskDoor(HttpSecurity http) {
+    SecurityFilterChain deskDoor(HttpSecurity http, AuthenticationManager operators, RefundsProperties properties) {
+        if (!properties.review().allowPlainHttp()) {
+            // Before the login, so that no browser asks its user for a password.
+            http.addFilterBefore(filter(RequestRules::encrypted), BasicAuthenticationFilter.class);
+        }
         return http.securityMatcher("/operator/v1/**")
+                .authenticationManager(operators)
+                // Tokens need a session. The next two rules take their place.
                 .csrf(CsrfConfigurer::disable)
+                .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
+                .addFilterAfter(filter(RequestRules::changesAreJson), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST, "/operator/v1/resolutions/*/approve")
@@ -71,21 +85,48 @@ class DeskConfiguration {
                         .hasAnyAuthority("viewer", "reviewer", "approver")
                         .anyRequest()
                         .denyAll())
-                .httpBasic(basic -> basic.authenticationEntryPoint((request, response, refused) -> {
-                    response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
-                    write(response, DeskProblem.CREDENTIALS_INVALID, "give an operator's name and password");
-                }))
+                .httpBasic(basic -> basic.authenticationDetailsSource(DeskConfiguration::address)
+                        .authenticationEntryPoint((request, response, refused) -> refuseLogin(response, refused)))
                 .exceptionHandling(refusals -> refusals.accessDeniedHandler((request, response, refused) -> write(
                         response,
-                        DeskProblem.ROLE_MISSING,
-                        "your account lacks the role for this, one of " + List.of("viewer", "reviewer", "approver"))))
+                        DeskProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
+                                + List.of("viewer", "reviewer", "approver")))))
                 .build();
     }
 
-    private static void write(HttpServletResponse response, DeskProblem code, String detail) throws IOException {
-        response.setStatus(code.status());
+    private static String address(HttpServletRequest request) {
+        InetAddress address = RequestRules.address(request);
+        return address == null ? "unknown" : address.getHostAddress();
+    }
+
+    private static void refuseLogin(HttpServletResponse response, AuthenticationException refused) throws IOException {
+        if (refused instanceof Logins.TooManyException) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
+            write(
+                    response,
+                    DeskProblem.TOO_MANY_LOGINS.with(
+                            "too many logins failed or are waiting; try again after Retry-After seconds"));
+        } else {
+            response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
+            write(response, DeskProblem.CREDENTIALS_INVALID.with("give an operator's name and password"));
+        }
+    }
+
+    private static Filter filter(Function<HttpServletRequest, @Nullable Problem> rule) {
+        return (request, response, chain) -> {
+            Problem problem = rule.apply((HttpServletRequest) request);
+            if (problem == null) {
+                chain.doFilter(request, response);
+            } else {
+                write((HttpServletResponse) response, problem);
+            }
+        };
+    }
+
+    private static void write(HttpServletResponse response, Problem problem) throws IOException {
+        response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
-        response.getWriter().write(DeskJson.write(code.with(detail)));
+        response.getWriter().write(DeskJson.write(problem));
     }
 }

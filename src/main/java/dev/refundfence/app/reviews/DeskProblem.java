@@ -5,6 +5,9 @@ import java.util.Locale;
 
 /** What the desk refuses beside what any call may meet. The code is stable, the words are for people; docs/reviews.md lists them. */
 enum DeskProblem implements ProblemCode {
+    HTTPS_REQUIRED(403, "HTTPS required"),
+    ORIGIN_FOREIGN(403, "Foreign origin"),
+    TOO_MANY_LOGINS(429, "Too many logins"),
     CREDENTIALS_INVALID(401, "Credentials invalid"),
     ROLE_MISSING(403, "Role missing"),
     OWN_RESOLUTION(403, "Own resolution"),

@@ -87,9 +87,13 @@ class ReviewController {
         return ResponseEntity.status(HttpStatus.CREATED).body(DeskJson.write(outcome));
     }
 
+    /** {@code effect}: as it was shown with the proposal. */
+    record ApprovalBody(String effect) {}
+
     @PostMapping("/resolutions/{id}/approve")
-    String approve(@PathVariable String id, Principal operator) {
-        Desk.Outcome outcome = desk.approve(DeskPage.number("id", id), operator.getName());
+    String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        String effect = Calls.readBody(request, ApprovalBody.class).effect();
+        Desk.Outcome outcome = desk.approve(DeskPage.number("id", id), effect, operator.getName());
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return DeskJson.write(outcome);
     }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorLoginTest {
 
@@ -16,12 +18,12 @@ class OperatorLoginTest {
     @Test
     void environment_says_who_asks_and_where() {
         OperatorLogin login = OperatorLogin.find(
-                Map.of("REFUNDS_URL", "http://desk", "REFUNDS_OPERATOR", "ann", "REFUNDS_OPERATOR_PASSWORD", "secret"),
+                Map.of("REFUNDS_URL", "https://desk", "REFUNDS_OPERATOR", "ann", "REFUNDS_OPERATOR_PASSWORD", "secret"),
                 noStack);
 
-        assertThat(login.url()).isEqualTo("http://desk");
+        assertThat(login.url()).isEqualTo("https://desk");
         assertThat(login.name()).isEqualTo("ann");
-        assertThat(login.toString()).isEqualTo("ann at http://desk").doesNotContain("secret");
+        assertThat(login.toString()).isEqualTo("ann at https://desk").doesNotContain("secret");
     }
 
     @Test
@@ -34,5 +36,14 @@ class OperatorLoginTest {
     @Test
     void what_others_wrote_cannot_steer_the_terminal() {
         assertThat(Cells.clean("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://desk", "http://127.0.0.1.example", "http://localhost:80@desk"})
+    void password_is_not_sent_unencrypted_to_another_machine(String url) {
+        assertThatThrownBy(() -> OperatorLogin.find(
+                        Map.of("REFUNDS_URL", url, "REFUNDS_OPERATOR", "ann", "REFUNDS_OPERATOR_PASSWORD", "secret"),
+                        noStack))
+                .hasMessageContaining("https://");
     }
 }

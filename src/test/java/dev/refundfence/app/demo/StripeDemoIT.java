@@ -2,6 +2,7 @@ package dev.refundfence.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.demo.ShopFiles.PaidOrder;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
@@ -39,7 +40,8 @@ class StripeDemoIT {
                         progress,
                         StripeAccount.at(stripe, Demo.plan(folder))
                                 // What is hidden from the first look-up is looked for once more, and not sent again.
-                                .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_NOT_FOUND_TIMES", "2"));
+                                .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_NOT_FOUND_TIMES", "2"),
+                        DatabaseStart::migrate);
                 StripeShop shop = new StripeShop(stripe, event -> StripeAccount.tells(stack.applicationUrl(), event))) {
             PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
             clean = new Demonstration(stack, shop, true, out)

@@ -68,7 +68,8 @@ final class RefundScene implements AutoCloseable {
     RefundScene() {
         pool = Databases.pool(new DatabaseLogin(ACCESS.url(), ACCESS.user(), ACCESS.password()), "metrics", 4);
         // Not of the pool, whose statements nobody commits here.
-        sql = JdbcClient.create(new DriverManagerDataSource(ACCESS.url(), ACCESS.user(), ACCESS.password()));
+        sql = JdbcClient.create(
+                new DriverManagerDataSource(ACCESS.url(), ACCESS.migrationUser(), ACCESS.migrationPassword()));
         empty();
         transactions = new Transactions(pool, new RefundMetrics(registry));
         verifications = new Verifications(transactions, HOLDER, provider -> "default");

@@ -79,7 +79,8 @@ final class OrdersHouse implements AutoCloseable {
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
-        sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
+        sql = JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(Rooms.class)
                 .initializers(empty -> furnish((GenericApplicationContext) empty, new Transactions(pool, this::hear)))
                 .run(settings());

@@ -50,11 +50,11 @@ record Caller(int port, String operator, String secret) {
                         + "\",\"attempt\":1,\"evidence\":\"ticket 7\",\"reason\":\"seen there\"" + rest + "}");
     }
 
-    Said approve(long id) {
-        return post("/operator/v1/resolutions/" + id + "/approve", "");
+    Said approve(long id, String effect) {
+        return post("/operator/v1/resolutions/" + id + "/approve", "{\"effect\":\"" + effect + "\"}");
     }
 
-    private HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
         String both = operator + ":" + secret;
         return operator.isEmpty()

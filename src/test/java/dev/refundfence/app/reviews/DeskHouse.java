@@ -57,6 +57,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /** The desk alone, over a real database and real HTTP, with Temporal away; and refunds in review. */
 final class DeskHouse implements AutoCloseable {
@@ -137,6 +138,8 @@ final class DeskHouse implements AutoCloseable {
     private static Map<String, String> settings() {
         return Map.ofEntries(
                 Map.entry("server.port", "0"),
+                // So that a test can come from another address.
+                Map.entry("server.forward-headers-strategy", "native"),
                 Map.entry("management.server.port", "-1"),
                 Map.entry("management.endpoint.health.validate-group-membership", "false"),
                 Map.entry("refunds.review.four-eyes-above.TWD", "1000"),
@@ -150,7 +153,7 @@ final class DeskHouse implements AutoCloseable {
                 Map.entry("refunds.operators[2].password", "{noop}" + SECRET),
                 Map.entry("refunds.operators[2].roles", "viewer"),
                 Map.entry("refunds.operators[3].name", "rita"),
-                Map.entry("refunds.operators[3].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[3].password", "{bcrypt}" + BCrypt.hashpw(SECRET, BCrypt.gensalt())),
                 Map.entry("refunds.operators[3].roles", "reviewer"));
     }
 

@@ -91,7 +91,7 @@ class DeskTest {
         String key = house.inReview(900, "TWD");
 
         assertThat(house.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
-        assertThat(house.as("vera").approve(1).brief()).isEqualTo("403 role_missing");
+        assertThat(house.as("vera").approve(1, "none").brief()).isEqualTo("403 role_missing");
         assertThat(house.state(key)).isEqualTo("manual_review");
     }
 
@@ -103,7 +103,7 @@ class DeskTest {
                         .get("/operator/v1/refunds/desk-shop/nobody-knows")
                         .brief())
                 .isEqualTo("404 not_found");
-        assertThat(house.as("ann").approve(999_999).brief()).isEqualTo("404 not_found");
+        assertThat(house.as("ann").approve(999_999, "none").brief()).isEqualTo("404 not_found");
     }
 
     @Test
@@ -205,12 +205,16 @@ class DeskTest {
         Said proposed = house.as("ann").resolve(key, "send_again");
 
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
-        assertThat(house.as("ann").approve(proposed.id()).brief()).isEqualTo("403 own_resolution");
-        assertThat(house.as("ANN").approve(proposed.id()).brief()).isEqualTo("403 own_resolution");
+        assertThat(house.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("403 own_resolution");
+        assertThat(house.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("403 own_resolution");
         assertThat(house.state(key)).isEqualTo("manual_review");
 
-        assertThat(house.as("bob").approve(proposed.id()).brief()).isEqualTo("200 applied");
-        assertThat(house.as("bob").approve(proposed.id()).brief()).isEqualTo("200 applied");
+        assertThat(house.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("200 applied");
+        assertThat(house.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("200 applied");
         assertThat(house.state(key)).isEqualTo("ready");
         assertThat(house.lastActor(key)).isEqualTo("ann, approved by Bob");
     }
@@ -250,7 +254,7 @@ class DeskTest {
         house.as("ann").resolve(key, "look_up_again");
         house.toReview(house.job(key), NextAction.RECONCILE);
 
-        assertThat(house.as("bob").approve(proposed).brief()).isEqualTo("409 review_changed");
+        assertThat(house.as("bob").approve(proposed, "book 50.00 TWD").brief()).isEqualTo("409 review_changed");
         assertThat(house.as("bob").resolve(key, "look_up_again").brief()).isEqualTo("409 review_changed");
         assertThat(house.state(key)).isEqualTo("manual_review");
     }
@@ -279,6 +283,30 @@ class DeskTest {
                         .resolve(other, "confirm_succeeded", ID.formatted(mine))
                         .brief())
                 .isEqualTo("409 provider_refund_id_taken");
+    }
+
+    @Test
+    void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
+        String key = house.inReview(5000, "TWD");
+        Caller bob = house.as("bob");
+        long seen = confirm("ann", key).id();
+        String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
+                .body()
+                .at("/resolutions/0/effect")
+                .asString();
+        long swapped = house.as("ann")
+                .resolve(key, "confirm_succeeded", ID.formatted(key), "\"moved_minor\":1")
+                .id();
+
+        assertThat(effect).isEqualTo("book 50.00 TWD");
+        assertThat(bob.approve(seen, effect).brief()).isEqualTo("409 review_changed");
+        assertThat(bob.approve(swapped, effect).brief()).isEqualTo("409 review_changed");
+        assertThat(bob.post("/operator/v1/resolutions/" + swapped + "/approve", "{}")
+                        .brief())
+                .isEqualTo("400 body_invalid");
+        assertThat(house.state(key)).isEqualTo("manual_review");
+
+        assertThat(bob.approve(confirm("ann", key).id(), effect).brief()).isEqualTo("200 applied");
     }
 
     private static long resolutions(String key) {

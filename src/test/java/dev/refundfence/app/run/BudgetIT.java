@@ -3,6 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
@@ -42,7 +43,8 @@ class BudgetIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + BUDGET));
+                StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + BUDGET),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         List.of(stack.application(), stack.addApplication()).forEach(Instance::start);
     }

@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.run.Cell.Kind;
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.CrashRunner.Outcome;
@@ -57,7 +58,8 @@ class CrashIT {
                         .with("REFUNDS_SWEEP_AFTER", "2s")
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()));
+                        .running(Observer.program()),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         watch = new Watch(stack);
         outages = new Outages(stack, folder);

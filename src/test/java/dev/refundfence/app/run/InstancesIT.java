@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -38,7 +39,8 @@ class InstancesIT {
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "3s")
                         // A ledger that a busy machine makes slow is no ledger that falls silent.
-                        .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"));
+                        .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);

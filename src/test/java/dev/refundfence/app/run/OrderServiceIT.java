@@ -160,10 +160,16 @@ class OrderServiceIT {
                 AskForAll.class.getName());
         pass.environment()
                 .putAll(Map.of(
-                        "SHOP_DB_URL", own.url(),
-                        "SHOP_DB_USER", own.migrationUser(),
-                        "SHOP_DB_PASSWORD", own.migrationPassword(),
-                        "TEMPORAL_ADDRESS", stack.temporal().address()));
+                        "SHOP_DB_URL",
+                        own.url(),
+                        "SHOP_DB_USER",
+                        own.migrationUser(),
+                        "SHOP_DB_PASSWORD",
+                        own.migrationPassword(),
+                        "REFUNDS_SECRET",
+                        SharedStack.SECRET + SCOPE,
+                        "TEMPORAL_ADDRESS",
+                        stack.temporal().address()));
         return pass.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /** A refund that the rules cannot decide, from the review to its booking, by the command line and two people. */
@@ -71,10 +73,14 @@ class ReviewIT {
                         "--provider-refund-id",
                         id))
                 .contains("waits for another person");
-        assertThat(refunds("review", "approve", "odd-1")).contains("own_resolution", "exit " + ExitStatus.WRONG);
+        String asked = refunds("review", "approve", "odd-1");
+        String proposal = asked.replaceFirst("(?s).*--proposal (\\d+).*", "$1");
+        assertThat(asked).contains("ticket 7", "--effect 'book 15.00 TWD' -- odd-1", "exit " + ExitStatus.USAGE);
+        assertThat(refunds("review", "approve", "--proposal", proposal, "--effect", "book 15.00 TWD", "--", "odd-1"))
+                .contains("own_resolution", "exit " + ExitStatus.WRONG);
         assertThat(shop.state("odd-1")).isEqualTo("manual_review");
 
-        approveAs(stack.operators().second(), refunds("review", "list", "--json"));
+        approveAs(stack.operators().second(), proposal);
 
         assertThat(shop.refunds().await(SCOPE, "odd-1", Duration.ofMinutes(1)).state())
                 .isEqualTo("succeeded");
@@ -113,12 +119,13 @@ class ReviewIT {
                 .contains("line 1 below the head: status must be one of", "exit " + ExitStatus.USAGE);
     }
 
-    private static void approveAs(Operator operator, String list) {
-        String resolution = list.replaceFirst("(?s).*\"awaiting_approval\":(\\d+).*", "$1");
+    private static void approveAs(Operator operator, String resolution) {
         RestClient.create(stack.applicationUrl())
                 .post()
                 .uri("/operator/v1/resolutions/{id}/approve", resolution)
                 .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("effect", "book 15.00 TWD"))
                 .retrieve()
                 .toBodilessEntity();
     }

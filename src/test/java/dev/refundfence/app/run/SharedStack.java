@@ -1,5 +1,6 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.http.webhook.Receiver;
@@ -10,6 +11,8 @@ import dev.refundfence.services.StackPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One stack for all tests with the tag {@code shared-stack}; started at its first use, stopped with the JVM. A class that restarts a part of
@@ -27,6 +30,9 @@ final class SharedStack {
     /** Gets the events of all refunds. */
     static final Receiver RECEIVER;
 
+    /** A caller signs with this, followed by its scope. */
+    static final String SECRET = "a-secret-of-32-letters-or-more-for-";
+
     static final Stack STACK;
 
     static {
@@ -39,12 +45,30 @@ final class SharedStack {
         STACK = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(STRIPE, StackPlan.passing(FOLDER))
+                        .with(
+                                "SPRING_APPLICATION_JSON",
+                                clients(
+                                        "told-shop",
+                                        "it-shop",
+                                        "it-misled",
+                                        "web-shop",
+                                        "review-shop",
+                                        "victim",
+                                        "thief"))
+                        .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // So that nobody waits for a refund that lost its run.
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "2s")
                         .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + RECEIVER.address())
-                        .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET));
+                        .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET),
+                DatabaseStart::migrate);
     }
 
     private SharedStack() {}
+
+    private static String clients(String... scopes) {
+        return Stream.of(scopes)
+                .map(scope -> "\"refunds.clients.%s.secrets\":\"%s\"".formatted(scope, SECRET + scope))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
 }

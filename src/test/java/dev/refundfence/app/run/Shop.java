@@ -49,6 +49,7 @@ final class Shop implements AutoCloseable {
     private final RestClient application;
     private final WorkflowServiceStubs stubs;
     private final RefundClient refunds;
+    final WorkflowClient temporal;
 
     private Shop(String scope, Stack stack) {
         this.scope = scope;
@@ -65,11 +66,13 @@ final class Shop implements AutoCloseable {
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(stack.temporal().address())
                 .build());
-        refunds = new RefundClient(WorkflowClient.newInstance(
+        temporal = WorkflowClient.newInstance(
                 stubs,
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(stack.temporal().namespace())
-                        .build()));
+                        .build());
+        refunds = new RefundClient(
+                temporal, scope.equals(stack.client().scope()) ? stack.client().secret() : SharedStack.SECRET + scope);
     }
 
     static Shop at(Stack stack, String scope) {

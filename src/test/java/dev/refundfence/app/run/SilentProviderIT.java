@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
@@ -59,7 +60,8 @@ class SilentProviderIT {
                 Progress.to(System.out),
                 StripeAccount.at(stripe, StackPlan.passing(folder))
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()));
+                        .running(Observer.program()),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
     }
 

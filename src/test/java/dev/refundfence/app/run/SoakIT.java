@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -58,7 +59,8 @@ class SoakIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()));
+                        .running(Observer.program()),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         outages = new Outages(stack, folder);
         List<Instance> killed = List.of(stack.application(), stack.addApplication());

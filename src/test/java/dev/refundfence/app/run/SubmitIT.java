@@ -3,6 +3,7 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.cli.Batch;
 import dev.refundfence.app.cli.CommandHouse;
 import dev.refundfence.app.cli.Commands;
@@ -45,7 +46,8 @@ class SubmitIT {
         stack = Stack.start(
                 Progress.to(System.out),
                 StackPlan.passing(home.resolve(".cache/stack"))
-                        .with("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "2000"));
+                        .with("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "2000"),
+                DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         house = new CommandHouse(home, stack.addresses());
     }

@@ -13,6 +13,7 @@ public sealed interface CancelAnswer {
             case InProgress i -> "in_progress";
             case Closed c -> "closed";
             case NotFound n -> "not_found";
+            case SignatureInvalid s -> "signature_invalid";
         };
     }
 
@@ -30,4 +31,7 @@ public sealed interface CancelAnswer {
 
     /** This caller has no refund of that key. */
     record NotFound() implements CancelAnswer {}
+
+    /** It came through Temporal without its caller's signature. */
+    record SignatureInvalid() implements CancelAnswer {}
 }

@@ -119,6 +119,9 @@ public final class RefundPolicy {
 
     private Decision onNotSent(NotSent notSent) {
         Why why = new Why(true, "not sent: " + notSent.why(), null);
+        if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
+            return new Review(ReviewReason.REQUEST_ALTERED, why);
+        }
         // Counted from the first claim that got nowhere, not from the first send: an outage that begins late has its
         // whole budget.
         Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);

@@ -10,6 +10,10 @@ public enum RefusalCode {
     NOT_FOUND,
     /** A field of the request is malformed. Not stored. */
     BODY_INVALID,
+    /** The order came through Temporal without a signature. Not stored. */
+    SIGNATURE_MISSING,
+    /** The signature was not made for this order with one of its scope's secrets. Not stored. */
+    SIGNATURE_INVALID,
     /** This scope has no such payment. Not stored. */
     PAYMENT_UNKNOWN,
     /** The payment was taken in another currency. Not stored. */
@@ -21,7 +25,9 @@ public enum RefusalCode {
     /** A disputed payment accepts no new refunds. Stored: the same request gets this answer for ever. */
     PAYMENT_DISPUTED,
     /** More than what is left of the payment. Stored: the same request gets this answer for ever. */
-    EXCEEDS_REFUNDABLE;
+    EXCEEDS_REFUNDABLE,
+    /** More than the caller may still refund today (UTC) in this currency. Not stored. */
+    DAILY_LIMIT_EXCEEDED;
 
     /** The word that is stored, logged and shown. */
     public String word() {
@@ -43,7 +49,24 @@ public enum RefusalCode {
                     PAYMENT_UNKNOWN,
                     CURRENCY_MISMATCH,
                     PROVIDER_UNKNOWN,
-                    AMOUNT_INVALID -> false;
+                    AMOUNT_INVALID,
+                    SIGNATURE_MISSING,
+                    SIGNATURE_INVALID,
+                    DAILY_LIMIT_EXCEEDED -> false;
+        };
+    }
+
+    /** Whether the same order may be accepted later: once the payment is registered, a setting is mended, or the day is over. */
+    public boolean isTemporary() {
+        return switch (this) {
+            case SIGNATURE_MISSING, SIGNATURE_INVALID, PAYMENT_UNKNOWN, PROVIDER_UNKNOWN, DAILY_LIMIT_EXCEEDED -> true;
+            case IDEMPOTENCY_KEY_INVALID,
+                    NOT_FOUND,
+                    BODY_INVALID,
+                    CURRENCY_MISMATCH,
+                    AMOUNT_INVALID,
+                    PAYMENT_DISPUTED,
+                    EXCEEDS_REFUNDABLE -> false;
         };
     }
 }

@@ -19,7 +19,9 @@ public enum ReviewReason {
     /** For the whole budget no send reached the provider. */
     PROVIDER_UNREACHABLE,
     /** The payment is disputed, so that no send may begin. */
-    PAYMENT_DISPUTED;
+    PAYMENT_DISPUTED,
+    /** The stored request asks for something else than the order: somebody wrote to the database. */
+    REQUEST_ALTERED;
 
     /** The word that is stored, logged and shown. */
     public String word() {

@@ -61,6 +61,7 @@ final class Answers {
                 new CancelResult(CancelResult.IN_PROGRESS, null, i.retryAfter().toMillis());
             case CancelAnswer.Closed c -> new CancelResult(CancelResult.CLOSED, state(c.status()), 0);
             case CancelAnswer.NotFound n -> new CancelResult(CancelResult.NOT_FOUND, null, 0);
+            case CancelAnswer.SignatureInvalid s -> new CancelResult(CancelResult.SIGNATURE_INVALID, null, 0);
         };
     }
 

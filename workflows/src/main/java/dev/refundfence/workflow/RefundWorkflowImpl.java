@@ -101,12 +101,13 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     @Override
-    public CancelResult cancel() {
+    public CancelResult cancel(@Nullable String signature) {
         // What is still being accepted comes first: a cancel that overtook it would find nothing, and the refund would
         // be sent.
         acceptance.get();
         Workflow.await(() -> judging == 0);
-        CancelAnswer answer = steps.cancel(RefundOrder.stored(own.scope(), own.operationKey()));
+        CancelAnswer answer =
+                steps.cancel(RefundOrder.stored(own.scope(), own.operationKey()).signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             cancelled = done.status();
             alarm.ring();

@@ -107,6 +107,9 @@ enum PolicyRow {
             a send open, the outage used it up | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown not-sent
             disputed, but a send is open       | send 0 unknown, send 400 not_sent                       | disputed | usual | 7600 | review outcome_unknown not-sent
             """),
+    NOT_SENT_ALTERED("NotSent", "the stored request is not the order", "review request_altered", """
+            at once | claim-send 0 | altered | usual | 1 | review request_altered not-sent
+            """),
     NOT_SENT_DISPUTED(
             "NotSent",
             "`unknown-for` is used up, no send is open, the payment is disputed",

@@ -91,6 +91,7 @@ class RefundPolicyTest {
             case "failed" -> new Failed("re_1", "account_closed");
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
+            case "altered" -> new NotSent("request_altered");
             case "disputed" -> new NotSent("disputed");
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

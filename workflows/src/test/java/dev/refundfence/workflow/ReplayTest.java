@@ -61,7 +61,7 @@ class ReplayTest {
         }
 
         @Override
-        public CancelResult cancel() {
+        public CancelResult cancel(@Nullable String signature) {
             throw new UnsupportedOperationException("never sent in this test");
         }
 

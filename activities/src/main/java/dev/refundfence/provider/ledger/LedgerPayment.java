@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
  */
 public record LedgerPayment(String accountId, String debitTx) {
 
-    private static final Pattern FORM = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/([A-Za-z0-9._:@-]{1,128})");
+    // The debit becomes part of a path, where "." and ".." would lead elsewhere.
+    private static final Pattern FORM =
+            Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(?!\\.\\.?$)([A-Za-z0-9._:@-]{1,128})");
 
     /** Reads the text. Refuses another form with an {@link IllegalArgumentException}. */
     public static LedgerPayment of(String text) {

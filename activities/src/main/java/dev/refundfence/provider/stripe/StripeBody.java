@@ -12,7 +12,7 @@ import dev.refundfence.refund.Receipt.Heard;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +45,8 @@ final class StripeBody {
             List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
     private static final List<String> KEPT_OF_ERROR = List.of("type", "code", "param", "request_log_url");
 
-    /** As wide as the column: an id that was cut would be another refund's. */
-    private static final int LONGEST_ID = 255;
+    /** A refund's id becomes part of addresses. At most as wide as its column: one that was cut would be another refund's. */
+    static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
 
     /** Of the year 9999. */
     private static final long LAST_SECOND = 253_402_300_799L;
@@ -93,8 +93,8 @@ final class StripeBody {
     StripeEntry entry() {
         JsonNode amount = json.path("amount");
         boolean whole = word("object").equals("refund")
-                && Stream.of("id", "currency").noneMatch(field -> word(field).isEmpty())
-                && word("id").length() <= LONGEST_ID
+                && ID.matcher(word("id")).matches()
+                && !word("currency").isEmpty()
                 && amount.isIntegralNumber()
                 && amount.canConvertToLong();
         if (!whole) {

@@ -5,6 +5,7 @@ import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderOutcome;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
@@ -52,6 +53,11 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
+    public boolean isRequestFor(CallOrder order, String stored) {
+        return StripeRequest.of(order).meansTheSameAs(stored);
+    }
+
+    @Override
     public ProviderReply send(CallOrder order) {
         String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
         return StripeAnswers.toSend(
@@ -65,11 +71,13 @@ public final class StripeGateway implements ProviderGateway {
     @Override
     public ProviderReply lookUp(CallOrder order, Way way) {
         return switch (way) {
-            case PROVIDER_ID ->
-                StripeAnswers.toLookUp(
-                        order,
-                        wire.get(REFUNDS + "/"
-                                + Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known")));
+            case PROVIDER_ID -> {
+                String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+                // An operator may have typed it.
+                yield StripeBody.ID.matcher(id).matches()
+                        ? StripeAnswers.toLookUp(order, wire.get(REFUNDS + "/" + id))
+                        : new ProviderReply(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
+            }
             // It keeps our key as metadata, and refunds cannot be asked for by that: the payment's list shows it.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
                 StripePayment payment = new StripePayment(order.providerPaymentId());

@@ -4,6 +4,10 @@ import com.stripe.Stripe;
 import com.stripe.net.FormEncoder;
 import com.stripe.param.RefundCreateParams;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The request for a refund: the API's version and the form. Both are stored before the first send, and a resend has both as they were, also
@@ -21,6 +25,8 @@ record StripeRequest(String version, String form) {
 
     private static final String VERSION = "Stripe-Version: ";
     private static final String END_OF_HEAD = "\n\n";
+    private static final Pattern STORED =
+            Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** The amount is always written: without one Stripe refunds whatever is left. */
     static StripeRequest of(CallOrder order) {
@@ -45,6 +51,16 @@ record StripeRequest(String version, String form) {
             throw new IllegalArgumentException("sent_request is no request to Stripe");
         }
         return new StripeRequest(stored.substring(VERSION.length(), end), stored.substring(end + END_OF_HEAD.length()));
+    }
+
+    /** Whether that text has exactly these parameters. Their order and the version may be those of another release of the library. */
+    boolean meansTheSameAs(String stored) {
+        Matcher other = STORED.matcher(stored);
+        return other.matches() && parameters(other.group(1)).equals(parameters(form));
+    }
+
+    private static List<String> parameters(String form) {
+        return Stream.of(form.split("&", -1)).sorted().toList();
     }
 
     @Override

@@ -9,6 +9,7 @@ import static dev.refundfence.provider.ledger.LedgerOrders.entry;
 import static dev.refundfence.provider.ledger.LedgerOrders.order;
 import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.provider.ProviderGateway;
@@ -196,5 +197,11 @@ class LedgerGatewayTest {
         assertThatThrownBy(() -> new LedgerSettings(NOBODY, " ", SIGNER))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
+    }
+
+    @Test
+    void debit_that_would_change_an_address_is_no_payment() {
+        assertThatIllegalArgumentException().isThrownBy(() -> LedgerPayment.of("wallet/.."));
+        assertThat(LedgerPayment.of("wallet/..1").debitTx()).isEqualTo("..1");
     }
 }

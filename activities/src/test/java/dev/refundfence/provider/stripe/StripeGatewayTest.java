@@ -183,4 +183,32 @@ class StripeGatewayTest {
         assertThat(new StripeSettings(NOBODY, "acct_1/test", "sk_test_1").toString())
                 .doesNotContain("sk_test_1");
     }
+
+    @Test
+    void stored_request_may_have_an_older_version_and_no_other_parameters() {
+        StripeGateway stripe = gateway(NOBODY);
+        String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
+
+        assertThat(List.of(stored, stripe.render(order(null))))
+                .allMatch(text -> stripe.isRequestFor(order(null), text));
+        assertThat(List.of(
+                        stored.replace("pi_1", "pi_2"),
+                        stored.replace("amount=1500&", ""),
+                        stored + "&amount=9",
+                        stored + "\n&amount=9",
+                        stored.replace("27", "27\nStripe-Account: acct_2"),
+                        FORM))
+                .noneMatch(text -> stripe.isRequestFor(order(null), text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../charges/ch_1", "..", "re_1?expand=charge", "re_1&charge=ch_2", "re_1#", "re%2f1"})
+    void refund_id_that_would_change_an_address_is_neither_read_nor_asked_for(String id) throws IOException {
+        assertThat(StripeBody.of(refund("succeeded").replace("re_1", id)).entry())
+                .isNull();
+        try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
+            gateway(server.address()).lookUp(StripeOrders.known(id), Way.PROVIDER_ID);
+            assertThat(server.requests()).isEmpty();
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -28,10 +27,9 @@ public final class Refunds {
         }
     }
 
-    /** Nobody has registered the payment or its provider yet: the next pass asks again, with the same key. */
+    /** The payment is not registered yet, today's limit is reached, ...: the next pass asks again, with the same key. */
     private static boolean isTooEarly(Acceptance answer) {
-        return answer instanceof Acceptance.Refused refused
-                && (refused.code() == RefusalCode.PAYMENT_UNKNOWN || refused.code() == RefusalCode.PROVIDER_UNKNOWN);
+        return answer instanceof Acceptance.Refused refused && refused.code().isTemporary();
     }
 
     private static String words(Acceptance answer) {

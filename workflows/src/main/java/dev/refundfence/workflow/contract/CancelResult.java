@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What the update {@code cancel} answers, as plain fields so that any data converter reads it; {@link RefundClient} turns it into a
  * {@link Cancellation}.
  *
- * @param answer {@code cancelled}, {@code already_begun}, {@code in_progress}, {@code closed} or {@code not_found}
+ * @param answer {@code cancelled}, {@code already_begun}, {@code in_progress}, {@code closed}, {@code not_found} or {@code signature_invalid}
  * @param state the refund's state; null unless it is known
  * @param retryAfterMs how long to wait before asking again, in milliseconds; zero unless in progress
  */
@@ -28,4 +28,7 @@ public record CancelResult(String answer, @Nullable String state, long retryAfte
 
     /** There is no such refund. */
     public static final String NOT_FOUND = "not_found";
+
+    /** The caller's signature is missing or wrong. */
+    public static final String SIGNATURE_INVALID = "signature_invalid";
 }

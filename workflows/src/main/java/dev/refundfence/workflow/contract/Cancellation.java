@@ -19,4 +19,7 @@ public sealed interface Cancellation {
 
     /** This caller has no refund of that key, and none was made by asking. */
     record NotFound() implements Cancellation {}
+
+    /** The client lacks this scope's secret. Nothing was cancelled. */
+    record SignatureInvalid() implements Cancellation {}
 }

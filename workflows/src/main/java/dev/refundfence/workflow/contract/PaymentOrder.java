@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerPaymentId the provider's id of the payment
  * @param capturedMinor integer minor units, more than zero
  * @param currency upper-case ISO 4217 code
+ * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PaymentOrder(
@@ -22,4 +23,24 @@ public record PaymentOrder(
         @Nullable String providerAccount,
         String providerPaymentId,
         long capturedMinor,
-        String currency) {}
+        String currency,
+        @Nullable String signature) {
+
+    /** Not signed yet. */
+    public PaymentOrder(
+            String scope,
+            String paymentId,
+            String provider,
+            @Nullable String providerAccount,
+            String providerPaymentId,
+            long capturedMinor,
+            String currency) {
+        this(scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null);
+    }
+
+    /** The same with that signature; null for none. */
+    public PaymentOrder signed(@Nullable String signature) {
+        return new PaymentOrder(
+                scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, signature);
+    }
+}

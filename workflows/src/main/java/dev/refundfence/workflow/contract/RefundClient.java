@@ -12,6 +12,7 @@ import io.temporal.client.WorkflowServiceException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an order service asks for refunds.
@@ -44,15 +45,27 @@ public final class RefundClient {
             Set.of(RefundResult.REFUSED, RefundResult.CONFLICT, RefundResult.NOT_FOUND);
 
     private final RefundRuns runs;
+    private final @Nullable OrderSigner signer;
 
-    /** Asks through {@code client}, whose namespace must be the one that the refund workers serve. */
+    /**
+     * Asks through {@code client}, whose namespace must be the one that the refund workers serve, and signs every order.
+     *
+     * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
+     * @throws IllegalArgumentException if the secret has fewer than 32 bytes
+     */
+    public RefundClient(WorkflowClient client, String secret) {
+        this(client, new OrderSigner(secret), PATIENCE);
+    }
+
+    /** Signs nothing. It can look, wait and pass on signed orders; unsigned ones need {@code refunds.allow-unsigned-orders}. */
     public RefundClient(WorkflowClient client) {
-        this(client, PATIENCE);
+        this(client, null, PATIENCE);
     }
 
     /** For tests, which have no minute. */
-    RefundClient(WorkflowClient client, Duration patience) {
+    RefundClient(WorkflowClient client, @Nullable OrderSigner signer, Duration patience) {
         this.runs = new RefundRuns(client, patience);
+        this.signer = signer;
     }
 
     /**
@@ -61,7 +74,11 @@ public final class RefundClient {
     public Registration register(PaymentOrder payment) {
         return switch (PaymentOrders.parse(payment)) {
             case PaymentOrders.Refused r -> new Registration.Refused(r.code(), r.message());
-            case PaymentOrders.Parsed p -> registration(runs.register(payment, p.request()), payment);
+            case PaymentOrders.Parsed p ->
+                registration(
+                        runs.register(
+                                signer == null ? payment : payment.signed(signer.payment(p.request())), p.request()),
+                        payment);
         };
     }
 
@@ -71,7 +88,8 @@ public final class RefundClient {
     public Acceptance request(RefundOrder order) {
         return switch (RefundOrders.parse(order)) {
             case RefundOrders.Refused r -> new Acceptance.Refused(r.code(), r.message());
-            case RefundOrders.Parsed p -> freshAnswer(order, p.request());
+            case RefundOrders.Parsed p ->
+                freshAnswer(signer == null ? order : order.signed(signer.refund(p.request())), p.request());
         };
     }
 
@@ -127,13 +145,14 @@ public final class RefundClient {
     /** Takes a refund back, which works as long as nothing of it was ever sent to the provider. */
     public Cancellation cancel(String scope, String operationKey) {
         RefundKey key = key(scope, operationKey);
-        CancelResult result = runs.cancel(key);
+        CancelResult result = runs.cancel(key, signer == null ? null : signer.cancel(key));
         return switch (result.answer()) {
             case CancelResult.CANCELLED -> new Cancellation.Cancelled();
             case CancelResult.ALREADY_BEGUN -> new Cancellation.AlreadyBegun(String.valueOf(result.state()));
             case CancelResult.IN_PROGRESS -> new Cancellation.InProgress(Duration.ofMillis(result.retryAfterMs()));
             case CancelResult.CLOSED -> new Cancellation.Closed(String.valueOf(result.state()));
             case CancelResult.NOT_FOUND -> new Cancellation.NotFound();
+            case CancelResult.SIGNATURE_INVALID -> new Cancellation.SignatureInvalid();
             default -> throw tooOld(result.answer(), key);
         };
     }

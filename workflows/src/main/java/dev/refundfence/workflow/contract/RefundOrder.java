@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's words; null if none
  * @param priority 1 (first) to 5 (last), for people who look at it; it changes no order at the provider, where callers take turns; null means 3
  * @param metadata the caller's labels; null means none
+ * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundOrder(
@@ -27,7 +28,27 @@ public record RefundOrder(
         String currency,
         @Nullable String reason,
         @Nullable Integer priority,
-        @Nullable Map<String, String> metadata) {
+        @Nullable Map<String, String> metadata,
+        @Nullable String signature) {
+
+    /** Not signed yet. */
+    public RefundOrder(
+            String scope,
+            String operationKey,
+            String paymentId,
+            long amountMinor,
+            String currency,
+            @Nullable String reason,
+            @Nullable Integer priority,
+            @Nullable Map<String, String> metadata) {
+        this(scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, null);
+    }
+
+    /** The same with that signature; null for none. */
+    public RefundOrder signed(@Nullable String signature) {
+        return new RefundOrder(
+                scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, signature);
+    }
 
     /** An order with nothing but its meaning. */
     public static RefundOrder of(

@@ -63,7 +63,7 @@ public final class RefundOrders {
 
     /** The refund that an order only names, see {@link RefundOrder#stored}; null for one that asks for money, and for an impossible name. */
     public static @Nullable RefundKey storedKey(RefundOrder order) {
-        boolean onlyNames = order.equals(RefundOrder.stored(order.scope(), order.operationKey()));
+        boolean onlyNames = order.signed(null).equals(RefundOrder.stored(order.scope(), order.operationKey()));
         return onlyNames && keyFault(order) == null ? key(order) : null;
     }
 

@@ -75,12 +75,12 @@ final class RefundRuns {
         return accept(stored, RefundStarts.options(key, stored), freshId());
     }
 
-    CancelResult cancel(RefundKey key) {
+    CancelResult cancel(RefundKey key, @Nullable String signature) {
         RefundOrder stored = stored(key);
         return ask(WorkflowIds.of(key), freshId(), id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
-                    refund::cancel, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
+                    refund::cancel, signature, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
         });
     }
 

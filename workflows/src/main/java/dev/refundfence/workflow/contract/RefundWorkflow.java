@@ -30,9 +30,11 @@ public interface RefundWorkflow {
     /**
      * Takes the refund back if no send of it was ever begun: the same fenced write as over HTTP. May be sent together with the start, so that
      * it needs no run that is still there.
+     *
+     * @param signature see {@link OrderSigner#cancel}; null if unsigned
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
-    CancelResult cancel();
+    CancelResult cancel(@Nullable String signature);
 
     /** Says that the row may have changed or may be due: stop waiting and look. */
     @SignalMethod(name = "wake", description = "Stop waiting and look at the row. Harmless at any time.")

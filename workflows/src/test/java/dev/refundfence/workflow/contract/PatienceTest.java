@@ -41,6 +41,7 @@ class PatienceTest {
                         WorkflowClientOptions.newBuilder()
                                 .setNamespace(temporal.namespace())
                                 .build()),
+                null,
                 SHORT);
     }
 

@@ -120,7 +120,8 @@ class RefundDataConverterTest {
                 new CancelAnswer.AlreadyBegun(STATUS),
                 new CancelAnswer.InProgress(LONG_AND_FINE),
                 new CancelAnswer.Closed(STATUS),
-                new CancelAnswer.NotFound());
+                new CancelAnswer.NotFound(),
+                new CancelAnswer.SignatureInvalid());
     }
 
     static Stream<Object> decisionsAndReports() {

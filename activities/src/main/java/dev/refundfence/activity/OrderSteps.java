@@ -1,0 +1,43 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.Acceptances;
+import dev.refundfence.store.Cancels;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import org.jspecify.annotations.Nullable;
+
+/** The steps that act in a caller's name. Without its signature they change nothing. Thread-safe. */
+public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancels cancels) {
+
+    AcceptAnswer accept(RefundOrder order) {
+        RefundKey stored = RefundOrders.storedKey(order);
+        if (stored != null) {
+            return acceptances.recall(stored);
+        }
+        return switch (RefundOrders.parse(order)) {
+            case RefundOrders.Parsed parsed -> accept(parsed.request(), order.signature());
+            case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
+        };
+    }
+
+    private AcceptAnswer accept(RefundRequest request, @Nullable String signature) {
+        AcceptAnswer.Refused refusal =
+                verifier.refusal(request.key().scope(), signature, signer -> signer.refund(request));
+        // A stored refund needs no signature to go on: the intake and the sweep start its run without one.
+        return refusal == null ? acceptances.accept(request) : acceptances.refuseUnlessStored(request, refusal);
+    }
+
+    CancelAnswer cancel(RefundOrder stored) {
+        RefundKey key = RefundOrders.storedKey(stored);
+        if (key == null) {
+            return new CancelAnswer.NotFound();
+        }
+        return verifier.refusal(key.scope(), stored.signature(), signer -> signer.cancel(key)) == null
+                ? cancels.cancel(key)
+                : new CancelAnswer.SignatureInvalid();
+    }
+}

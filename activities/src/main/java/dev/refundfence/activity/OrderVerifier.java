@@ -1,0 +1,54 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.workflow.contract.OrderSigner;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks that an order from Temporal is its caller's: anybody in the namespace can write any scope into a payload. Thread-safe. */
+public final class OrderVerifier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrderVerifier.class);
+
+    private final Map<String, List<OrderSigner>> signers;
+    private final boolean allowUnsigned;
+
+    /**
+     * Takes a copy.
+     *
+     * @param signers by scope, one for each of its secrets
+     * @param allowUnsigned whether an order without a signature is taken; a wrong signature never is
+     */
+    public OrderVerifier(Map<String, List<OrderSigner>> signers, boolean allowUnsigned) {
+        this.signers = Map.copyOf(signers);
+        this.allowUnsigned = allowUnsigned;
+        if (allowUnsigned) {
+            LOG.warn(
+                    "refunds.allow-unsigned-orders is set: whoever reaches the Temporal namespace can refund in any caller's name");
+        }
+    }
+
+    /** Why the order is refused; null if it is not. {@code expected}: its signature under one secret. */
+    @Nullable
+    Refused refusal(Scope scope, @Nullable String signature, Function<OrderSigner, String> expected) {
+        String fix = "; give RefundClient one of refunds.clients." + scope + ".secrets";
+        if (signature == null) {
+            return allowUnsigned ? null : new Refused(RefusalCode.SIGNATURE_MISSING, "signature: there is none" + fix);
+        }
+        byte[] given = signature.getBytes(StandardCharsets.UTF_8);
+        boolean matches = signers.getOrDefault(scope.value(), List.of()).stream()
+                .map(expected)
+                .anyMatch(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given));
+        return matches
+                ? null
+                : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this order" + fix);
+    }
+}

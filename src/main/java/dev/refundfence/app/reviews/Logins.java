@@ -1,0 +1,193 @@
+package dev.refundfence.app.reviews;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.refund.Sha256;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.core.AuthenticationException;
+
+/**
+ * Checks operators' passwords. A bcrypt hash takes 70 ms or more and anybody can ask for one, so hashes run one at a time on a thread of
+ * their own, and failed logins are limited by address and by name. Each instance counts for itself. Thread-safe.
+ */
+final class Logins implements AutoCloseable {
+
+    /** Failed logins a minute. */
+    static final int PER_ADDRESS = 20;
+
+    /** Failed logins a minute. It does not stop an operator who has logged in from the same address before. */
+    static final int PER_NAME = 10;
+
+    /** Logins that may wait for the hashing thread. */
+    static final int QUEUE = 8;
+
+    /** By then both limits allow one more try. */
+    static final Duration RETRY_AFTER = Duration.ofMinutes(1).dividedBy(PER_NAME);
+
+    private static final String BCRYPT = "{bcrypt}";
+    private static final String PLAIN = "{noop}";
+
+    private final Map<String, Operator> operators;
+    private final int highestCost;
+    private final BiPredicate<String, String> bcrypt;
+    private final TimeMeter clock;
+    private final String salt = UUID.randomUUID().toString();
+
+    private final ExecutorService hashing = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(QUEUE),
+            Thread.ofPlatform().name("password-hashing").daemon().factory());
+
+    private final Cache<String, Bucket> failures = Caffeine.newBuilder()
+            .maximumSize(50_000)
+            .expireAfterAccess(Duration.ofMinutes(2))
+            .build();
+
+    // By address and name, the digest of the password that was right: HTTP Basic sends it with every request.
+    private final Cache<String, String> verified = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterWrite(Duration.ofHours(12))
+            .build();
+
+    /** A limit is reached; the password may be right. */
+    static final class TooManyException extends AuthenticationException {
+        private static final long serialVersionUID = 1L;
+
+        TooManyException() {
+            super("too many logins");
+        }
+    }
+
+    /** {@code bcrypt}: whether a password, the first argument, has that hash. */
+    Logins(List<Operator> operators, BiPredicate<String, String> bcrypt, TimeMeter clock) {
+        this.operators = operators.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        operator -> operator.name().toLowerCase(Locale.ROOT), operator -> operator));
+        this.highestCost = operators.stream().mapToInt(Logins::cost).max().orElse(0);
+        this.bcrypt = bcrypt;
+        this.clock = clock;
+    }
+
+    /**
+     * The operator of that name, in any capitals.
+     *
+     * @throws BadCredentialsException for an unknown name and a wrong password alike
+     * @throws TooManyException if a limit is reached
+     */
+    Operator check(String typedName, String password, String address) {
+        String name = typedName.toLowerCase(Locale.ROOT);
+        Operator operator = operators.get(name);
+        String given = digest(PLAIN + password);
+        // A machine-made secret cannot be guessed, so no limit needs to lock its owner out.
+        if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
+            return operator;
+        }
+        String login = address + " " + name;
+        Bucket byAddress = bucket(network(address), PER_ADDRESS);
+        Bucket byName;
+        synchronized (this) {
+            // Before the comparison, which would otherwise answer any number of guesses.
+            take(byAddress);
+            if (given.equals(verified.getIfPresent(login)) && operator != null) {
+                byAddress.addTokens(1);
+                return operator;
+            }
+            byName = bucket(digest(name), PER_NAME);
+            take(byName);
+        }
+        if (!matchesOnHashingThread(operator, password) || operator == null) {
+            throw new BadCredentialsException("unknown name or wrong password");
+        }
+        verified.put(login, given);
+        byAddress.addTokens(1);
+        byName.addTokens(1);
+        return operator;
+    }
+
+    private boolean matchesOnHashingThread(@Nullable Operator operator, String password) {
+        try {
+            return highestCost > 0
+                    && CompletableFuture.supplyAsync(() -> matches(operator, password), hashing)
+                            .join();
+        } catch (RejectedExecutionException queueIsFull) {
+            throw new TooManyException();
+        }
+    }
+
+    /** Every failure takes the work of the costliest hash, so its time does not tell whether the name exists. */
+    private boolean matches(@Nullable Operator operator, String password) {
+        if (operator == null || cost(operator) == 0) {
+            hashInVain(password, highestCost);
+            return false;
+        }
+        if (bcrypt.test(password, operator.password().substring(BCRYPT.length()))) {
+            return true;
+        }
+        // Each step of the cost doubles the work, so these add up to what is missing.
+        for (int cost = cost(operator); cost < highestCost; cost++) {
+            hashInVain(password, cost);
+        }
+        return false;
+    }
+
+    private void hashInVain(String password, int cost) {
+        var unused = bcrypt.test(password, "$2a$" + cost + "$" + ".".repeat(53));
+    }
+
+    /** The 12 of <code>{bcrypt}$2y$12$…</code>; zero for a machine-made secret. */
+    private static int cost(Operator operator) {
+        return operator.password().startsWith(BCRYPT)
+                ? Integer.parseInt(operator.password().split("\\$", -1)[2])
+                : 0;
+    }
+
+    /** One IPv6 subscriber has a whole /64. {@code address}: as {@code InetAddress.getHostAddress} writes it. */
+    private static String network(String address) {
+        return address.replaceFirst("^((?:\\p{XDigit}+:){4}).*", "$1");
+    }
+
+    private Bucket bucket(String key, int perMinute) {
+        return failures.get(
+                key,
+                absent -> Bucket.builder()
+                        .withCustomTimePrecision(clock)
+                        .addLimit(limit -> limit.capacity(perMinute).refillGreedy(perMinute, Duration.ofMinutes(1)))
+                        .build());
+    }
+
+    private static void take(Bucket bucket) {
+        if (!bucket.tryConsume(1)) {
+            throw new TooManyException();
+        }
+    }
+
+    /** Salted, so the time that a comparison takes tells nothing of the text. */
+    private String digest(String text) {
+        return Sha256.hex(salt + text);
+    }
+
+    @Override
+    public void close() {
+        hashing.shutdown();
+    }
+}

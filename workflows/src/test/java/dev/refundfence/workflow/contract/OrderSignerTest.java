@@ -1,0 +1,29 @@
+package dev.refundfence.workflow.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.Scope;
+import org.junit.jupiter.api.Test;
+
+class OrderSignerTest {
+
+    /** The expected values were made with Python's hmac, from the lines that docs/signed-requests.md names. */
+    @Test
+    void signatures_cover_the_documented_fields() {
+        OrderSigner signer = new OrderSigner("s".repeat(32));
+        RefundKey key = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
+        Money amount = new Money(1500, "EUR");
+
+        assertThat(signer.refund(new RefundRequest(key, "p-1", amount, RefundRequest.Extras.NONE)))
+                .isEqualTo("ae647e0b63c59e74551d5e7f5f072e82e16c504055363c6d7e8f8499623cbda5");
+        assertThat(signer.payment(new PaymentRequest(
+                        key.scope(), "p-1", new PaymentRequest.At("stripe", "acct", "pi_1"), amount)))
+                .isEqualTo("77a0e7026008f82ba0354ac802849fa985fc705edf4edaeb4ca0578146263902");
+        assertThat(signer.cancel(key)).isEqualTo("2f4a86ee37a6fad9ea9bbff60564af66886e29be49060aadc7cefce8e441a4ab");
+    }
+}
