@@ -1,31 +1,40 @@
 package dev.refundfence.services;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Programs that conda-forge builds from their makers' sources, installed once under {@code .cache/conda-forge}. */
 enum CondaForge {
-    MYSQL("mysql-server==9.6.0", "mysqld"),
-    TEMPORAL("temporalio-cli==1.7.0", "temporal");
+    MYSQL("mysql-server", "mysqld"),
+    TEMPORAL("temporalio-cli", "temporal");
 
     static final String NO_INSTALLER = "none of micromamba, mamba and conda is on the PATH";
 
-    private final String spec;
+    private static final String PLATFORM = (System.getProperty("os.name") + "-" + System.getProperty("os.arch"))
+            .toLowerCase(Locale.ROOT)
+            .replace(" ", "");
+
+    private final String packageName;
     private final String program;
 
-    CondaForge(String spec, String program) {
-        this.spec = spec;
+    CondaForge(String packageName, String program) {
+        this.packageName = packageName;
         this.program = program;
     }
 
     /**
      * The program, installed now if need be; empty if there is nothing to install it with.
      *
-     * @throws ServiceMissingException if the installation fails
+     * @throws ServiceMissingException if the installation fails, or this platform has no lock
      */
     Optional<Path> program(Progress progress) {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
@@ -35,20 +44,23 @@ enum CondaForge {
     }
 
     Optional<Path> program(Progress progress, Path root, Optional<Path> installer) {
+        List<String> pins = pins(PLATFORM);
+        // Other pins, another folder: a server may be running from the old one.
+        Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
         // Test JVMs start side by side: one installs, the others wait for it.
-        try (FolderLock lock = FolderLock.await(root.resolve(spec.replace("==", "-")))) {
+        try (FolderLock lock = FolderLock.await(folder)) {
             Path prefix = lock.folder().resolve("env");
             Path done = prefix.resolveSibling("installed");
             if (!Files.exists(done)) {
                 if (installer.isEmpty()) {
                     return Optional.empty();
                 }
-                progress.say("installing " + spec + " from conda-forge into " + prefix + " (once)");
+                progress.say("installing " + packageName + " from conda-forge into " + prefix + " (once)");
                 try {
-                    install(installer.get(), prefix);
+                    install(installer.get(), prefix, pins);
                 } catch (ServiceMissingException failed) {
                     progress.say("trying once more: " + failed.getMessage());
-                    install(installer.get(), prefix);
+                    install(installer.get(), prefix, pins);
                 }
                 // Last, so that an installation that broke off is done again.
                 Folders.write(done, "");
@@ -57,21 +69,49 @@ enum CondaForge {
         }
     }
 
-    private void install(Path installer, Path prefix) {
+    /** The package and all that it needs, as {@code .ci/pin} writes them. */
+    List<String> pins(String platform) {
+        String file = "/conda-forge/" + packageName + "." + platform + ".txt";
+        try (InputStream lock = CondaForge.class.getResourceAsStream(file)) {
+            if (lock == null) {
+                throw new ServiceMissingException("no checksums of " + packageName + " are pinned for " + platform
+                        + "; install it yourself and put " + program + " on the PATH");
+            }
+            return new String(lock.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    private static void install(Path installer, Path prefix, List<String> pins) {
         Folders.delete(prefix);
+        Path file = prefix.resolveSibling("pins.txt");
+        Folders.write(file, String.join("\n", pins));
         Child.run(
                 List.of(
                         "" + installer,
                         "create",
                         "--yes",
-                        "--quiet",
+                        "--no-deps",
                         "--prefix",
                         "" + prefix,
                         "--override-channels",
                         "--channel",
                         "conda-forge",
-                        spec),
+                        "--file",
+                        "" + file),
                 prefix.resolveSibling("install.log"),
                 Duration.ofMinutes(10));
+        // An installer may ignore our checksum. It records the channel's, with which it compared the download.
+        for (String pin : pins) {
+            String build = pin.replaceFirst("==(.*)\\[build=(.*),.*", "-$1-$2");
+            String sha256 = pin.replaceFirst(".*sha256=(.*)]", "\"sha256\": \"$1\"");
+            if (Folders.lines(prefix.resolve("conda-meta/" + build + ".json")).stream()
+                    .noneMatch(line -> line.contains(sha256))) {
+                throw new ServiceMissingException(build + " does not have the pinned checksum");
+            }
+        }
     }
 }

@@ -8,9 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "no other platform has locks")
 class CondaForgeTest {
+    /** Records each pin as installed. $5 is the prefix, ${10} the file of pins. */
+    private static final String INSTALLS = """
+            mkdir -p "$5/conda-meta"
+            grep . "${10}" | tr '=[],' '    ' | while read -r name version _ build _ sum; do
+              printf '"sha256": "%s"' "$sum" >"$5/conda-meta/$name-$version-$build.json"
+            done
+            """;
+
     @TempDir
     private Path folder;
 
@@ -22,9 +33,25 @@ class CondaForgeTest {
                 .hasMessageContaining("no network");
         assertThat(program(Optional.empty())).isEmpty();
 
-        Optional<Path> installed = program(installer("exit 0"));
+        Optional<Path> installed = program(installer(INSTALLS));
 
         assertThat(program(installer("exit 1"))).isPresent().isEqualTo(installed);
+    }
+
+    @Test
+    void dependency_with_another_checksum_is_refused_although_the_installer_took_it() throws IOException {
+        Optional<Path> careless = installer(INSTALLS + "sed -i 's/: \"../: \"xx/' \"$5\"/conda-meta/openssl-*");
+        assertThatThrownBy(() -> program(careless))
+                .isInstanceOf(ServiceMissingException.class)
+                .hasMessageMatching("openssl-.* does not have the pinned checksum");
+        assertThat(program(Optional.empty())).isEmpty();
+    }
+
+    @Test
+    void platform_without_a_lock_is_told_what_to_do() {
+        assertThatThrownBy(() -> CondaForge.MYSQL.pins("aix-ppc64"))
+                .isInstanceOf(ServiceMissingException.class)
+                .hasMessageContainingAll("aix-ppc64", "mysqld on the PATH");
     }
 
     private Optional<Path> program(Optional<Path> installer) {
