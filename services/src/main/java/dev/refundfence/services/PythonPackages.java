@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Packages from PyPI in a virtual environment of their own, so that nothing of the machine's Python changes. */
 public final class PythonPackages {
@@ -17,21 +16,19 @@ public final class PythonPackages {
      * The Python that knows exactly these packages, from the cache if they were installed before; empty where there is no Python.
      *
      * @param name of the folder in the cache
-     * @param pinned packages with their versions, as pip takes them; nothing else is installed, so those that they need are among them
+     * @param pinned lines of a requirements file, with hashes; nothing else is installed, so those that they need are among them
      * @throws ServiceMissingException if the installation fails
      */
     public static Optional<Path> python(String name, List<String> pinned) {
-        Path folder = Home.cache().resolve(name);
+        // Other pins, another folder: pip checks no hash of what is installed already.
+        Path folder = Home.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
         Path python = folder.resolve("bin/python");
         if (Folders.lines(installed).equals(pinned)) {
             return Optional.of(python);
         }
         return Executables.find("python3").map(found -> {
-            install(
-                    found,
-                    folder,
-                    Stream.concat(Stream.of("--no-deps"), pinned.stream()).toList());
+            install(found, folder, pinned);
             // Last, so that an installation that broke off is done again.
             Folders.write(installed, String.join("\n", pinned));
             return python;
@@ -45,11 +42,10 @@ public final class PythonPackages {
             Path log = lock.folder().resolve("install.log");
             Child.run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV);
             String pip = folder.resolve("bin/pip").toString();
+            Path file = folder.resolve("requirements.txt");
+            Folders.write(file, String.join("\n", packages));
             Child.run(
-                    Stream.concat(Stream.of(pip, "install", "--quiet"), packages.stream())
-                            .toList(),
-                    log,
-                    INSTALL);
+                    List.of(pip, "install", "--quiet", "--no-deps", "--require-hashes", "-r", "" + file), log, INSTALL);
         }
     }
 }
