@@ -1,5 +1,5 @@
 # The stack in containers. `./refunds up` uses its database and Temporal where a Docker engine answers; the whole of it:
-#   ./refunds build && docker compose --profile all up --wait
+#   ./refunds build && src/main/docker/make-secrets && docker compose --profile all up --wait
 # With `--profile all --profile watch` also Prometheus and Grafana, which show and watch its numbers (docs/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
@@ -16,12 +16,15 @@ services:
       - --sync-binlog=1
       - --innodb-flush-log-at-trx-commit=1
     environment:
-      MYSQL_ROOT_PASSWORD: ${STACK_DATABASE_PASSWORD:-refunds}
+      MYSQL_ROOT_PASSWORD: ${STACK_DATABASE_PASSWORD:?run src/main/docker/make-secrets}
+      MIGRATION_DB_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run src/main/docker/make-secrets}
+      APPLICATION_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run src/main/docker/make-secrets}
+      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run src/main/docker/make-secrets}
     ports:
       - "127.0.0.1:${STACK_DATABASE_PORT:-13306}:3306"
     volumes:
       - database:/var/lib/mysql
-      - ./src/main/docker/schemas.sql:/docker-entrypoint-initdb.d/schemas.sql:ro
+      - ./src/main/docker/schemas.sh:/docker-entrypoint-initdb.d/schemas.sh:ro
     healthcheck:
       # Over TCP: while it makes its data folder the server answers on the socket only.
       test: ["CMD-SHELL", "mysqladmin ping -h 127.0.0.1 -u root -p$$MYSQL_ROOT_PASSWORD"]
@@ -75,10 +78,10 @@ services:
     environment:
       LEDGER_DB_URL: jdbc:mysql://database:3306/ledger?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
       LEDGER_DB_USER: ledger
-      LEDGER_DB_PASSWORD: ${STACK_DATABASE_PASSWORD:-refunds}
-      LEDGER_CLIENTS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:-for-this-machine-only-0123456789abcdef}
+      LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run src/main/docker/make-secrets}
+      LEDGER_CLIENTS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:?run src/main/docker/make-secrets}
       LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL: http://application:8080/webhooks/ledger
-      LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:-whsec_Zm9yLXRoaXMtbWFjaGluZS1vbmx5LTAxMjM0NTY3ODlhYmNkZWY=}
+      LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
       SERVER_PORT: "8090"
       # In its container it must be reached from outside; what leaves the machine is decided by the ports below.
       SERVER_ADDRESS: 0.0.0.0
@@ -96,38 +99,52 @@ services:
       database:
         condition: service_healthy
 
-  application:
+  # Apart, so that the application never holds the password that may change tables.
+  migrate:
     profiles: [all]
-    build:
+    build: &refunds-build
       context: .
       dockerfile: src/main/docker/Dockerfile
       args:
         JAR: src/target/refunds-exec.jar
+    command: [migrate]
+    environment:
+      REFUNDS_DB_URL: &refunds-url jdbc:mysql://database:3306/refunds?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
+      REFUNDS_DB_USER: refunds_app
+      REFUNDS_DB_MIGRATION_USER: refunds_migrate
+      REFUNDS_DB_MIGRATION_PASSWORD: ${STACK_MIGRATION_DB_PASSWORD:?run src/main/docker/make-secrets}
+    depends_on:
+      database:
+        condition: service_healthy
+
+  application:
+    profiles: [all]
+    build: *refunds-build
     command: [serve]
     # It ends what it has claimed and called, within 20 seconds; Docker would kill it after 10.
     stop_grace_period: 30s
     environment:
-      REFUNDS_DB_URL: jdbc:mysql://database:3306/refunds?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
+      REFUNDS_DB_URL: *refunds-url
       REFUNDS_DB_USER: refunds_app
-      REFUNDS_DB_PASSWORD: ${STACK_DATABASE_PASSWORD:-refunds}
-      REFUNDS_DB_MIGRATION_USER: refunds_migrate
-      REFUNDS_DB_MIGRATION_PASSWORD: ${STACK_DATABASE_PASSWORD:-refunds}
+      REFUNDS_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run src/main/docker/make-secrets}
       TEMPORAL_ADDRESS: temporal:7233
       TEMPORAL_NAMESPACE: default
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
-      REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:-for-this-machine-only-0123456789abcdef}
-      REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:-whsec_Zm9yLXRoaXMtbWFjaGluZS1vbmx5LTAxMjM0NTY3ODlhYmNkZWY=}
-      # To ask for refunds from outside: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value.
-      REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:-for-this-machine-only-0123456789abcdef}
-      # For the desk's commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with what follows {noop}.
+      REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run src/main/docker/make-secrets}
+      REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
+      # To ask for refunds from outside: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value from .env.
+      REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:?run src/main/docker/make-secrets}
+      # For the desk's commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
       REFUNDS_OPERATORS_0_NAME: operator
-      REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:-for-this-machine-only-0123456789abcdef}"
+      REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run src/main/docker/make-secrets}"
       REFUNDS_OPERATORS_0_ROLES_0: reviewer
       REFUNDS_OPERATORS_0_ROLES_1: approver
       REFUNDS_OPERATORS_1_NAME: second-operator
-      REFUNDS_OPERATORS_1_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:-for-this-machine-only-0123456789abcdef}"
+      REFUNDS_OPERATORS_1_PASSWORD: "{noop}${STACK_SECOND_OPERATOR_PASSWORD:?run src/main/docker/make-secrets}"
       REFUNDS_OPERATORS_1_ROLES_0: reviewer
       REFUNDS_OPERATORS_1_ROLES_1: approver
+      # The port is published on loopback only, but requests come from Docker's gateway.
+      REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"
       SERVER_PORT: "8080"
       SERVER_ADDRESS: 0.0.0.0
       MANAGEMENT_SERVER_PORT: "8081"
@@ -140,8 +157,8 @@ services:
       timeout: 5s
       retries: 60
     depends_on:
-      database:
-        condition: service_healthy
+      migrate:
+        condition: service_completed_successfully
       temporal:
         condition: service_healthy
       ledger:
@@ -167,7 +184,7 @@ services:
     environment:
       # Whoever reaches this machine's own addresses may look; to change something needs the password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_SECURITY_ADMIN_PASSWORD: ${STACK_GRAFANA_PASSWORD:-refunds}
+      GF_SECURITY_ADMIN_PASSWORD: ${STACK_GRAFANA_PASSWORD:?run src/main/docker/make-secrets}
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/refunds.json
       GF_ANALYTICS_REPORTING_ENABLED: "false"
     ports:

@@ -3,6 +3,7 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class Compose {
             run(log, List.of("down"), DOWN);
             return Optional.empty();
         }
-        return Optional.of(addresses(given));
+        return Optional.of(addresses(variables(log)));
     }
 
     /** Stops both; their volumes stay. */
@@ -56,18 +57,36 @@ public final class Compose {
                 "REFUNDS_DB_MIGRATION_USER",
                 "root",
                 "REFUNDS_DB_MIGRATION_PASSWORD",
-                environment.getOrDefault("STACK_DATABASE_PASSWORD", "refunds"),
+                environment.getOrDefault("STACK_DATABASE_PASSWORD", ""),
                 "TEMPORAL_ADDRESS",
                 "127.0.0.1:" + ports.get(StackPort.TEMPORAL),
                 "TEMPORAL_UI_URL",
                 "http://127.0.0.1:" + ports.get(StackPort.TEMPORAL_UI));
     }
 
+    /** The secrets in the file, made now if need be. */
+    static Map<String, String> secrets(Path file, Path log) {
+        Child.run(List.of("sh", "" + Home.folder().resolve("src/main/docker/make-secrets"), "" + file), log, DOWN);
+        Map<String, String> secrets = new HashMap<>();
+        Folders.lines(file).stream()
+                .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET)=.+"))
+                .map(line -> line.split("=", 2))
+                .forEach(pair -> secrets.put(pair[0], pair[1]));
+        return secrets;
+    }
+
+    /** As in compose, the environment wins over the file. Even {@code down} asks for the secrets. */
+    private static Map<String, String> variables(Path log) {
+        Map<String, String> variables = secrets(Home.folder().resolve(".env"), log);
+        variables.putAll(System.getenv());
+        return variables;
+    }
+
     private static int run(Path log, List<String> arguments, Duration atMost) {
         List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", PROJECT, "--file"));
         command.add(Home.folder().resolve("docker-compose.yml").toString());
         command.addAll(arguments);
-        return Child.start(new Child.Command("docker compose", command, Map.of(), log), Duration.ofSeconds(20))
+        return Child.start(new Child.Command("docker compose", command, variables(log), log), Duration.ofSeconds(20))
                 .await(atMost);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -54,15 +56,15 @@ class ComposeTest {
     void file_has_the_services_of_a_stack_and_those_that_watch_it_and_only_keys_of_the_specification() {
         assertThat(root.keySet()).isEqualTo(Set.of("name", "services", "volumes"));
         assertThat(services.keySet())
-                .isEqualTo(Set.of("database", "temporal", "ledger", "application", "prometheus", "grafana"));
-        services.values().forEach(service -> {
-            assertThat(SERVICE_KEYS).containsAll(service.keySet());
-            assertThat(service).containsKeys("ports", "healthcheck");
-        });
+                .isEqualTo(Set.of("database", "temporal", "ledger", "migrate", "application", "prometheus", "grafana"));
+        services.values().forEach(service -> assertThat(SERVICE_KEYS).containsAll(service.keySet()));
+        services.remove("migrate");
+        services.values().forEach(service -> assertThat(service).containsKeys("ports", "healthcheck"));
     }
 
     @Test
     void every_port_of_a_stack_is_shown_to_this_machine_only_and_set_by_its_variable() {
+        assertThat(services.remove("migrate")).doesNotContainKey("ports");
         assertThat(services.values().stream().flatMap(service -> strings(service.get("ports")).stream()))
                 .allMatch(port -> port.startsWith("127.0.0.1:"));
         // `up` starts no watchers.
@@ -84,6 +86,7 @@ class ComposeTest {
         Set<String> application = new TreeSet<>(
                 StackSettings.applicationVariables(plan, SCHEMA, peers).keySet());
         application.addAll(StackOperators.fresh().variables().keySet());
+        application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger"))
                 .isEqualTo(StackSettings.ledgerVariables(plan, SCHEMA, peers).keySet());
@@ -99,6 +102,38 @@ class ComposeTest {
         TemporalProcess.DYNAMIC_CONFIG.forEach(setting -> temporal.add("--dynamic-config-value=" + setting));
         assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
         assertThat(services.get("database").get("image")).isEqualTo(ContainerDatabase.IMAGE);
+    }
+
+    @Test
+    void application_waits_for_the_migration_and_has_not_its_password() {
+        Map<String, Object> application = services.get("application");
+        assertThat(map(application.get("depends_on")))
+                .containsEntry("migrate", Map.of("condition", "service_completed_successfully"));
+        assertThat(application.get("environment").toString()).doesNotContain("MIGRATION", "STACK_DATABASE_PASSWORD");
+    }
+
+    @Test
+    void secrets_have_no_default_and_are_made_once_each_its_own_for_the_owner_only(@TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
+        Map<String, String> made = Compose.secrets(file, folder.resolve("log"));
+
+        assertThat(made.values()).hasSize(10).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
+        assertThat(Compose.secrets(file, folder.resolve("log"))).isEqualTo(made);
+        assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        String required =
+                "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run src/main/docker/make-secrets}";
+        for (Map<String, Object> service : services.values()) {
+            assertThat(map(service.getOrDefault("environment", Map.of())).entrySet())
+                    .filteredOn(variable -> variable.getKey().matches(".*(PASSWORD|SECRET).*"))
+                    .map(variable -> variable.getValue().toString())
+                    .doesNotHaveDuplicates()
+                    .allMatch(value -> value.matches(required));
+        }
+        assertThat(Home.folder().resolve("src/main/docker/schemas.sh"))
+                .content()
+                .doesNotContainPattern("IDENTIFIED BY '[^$]");
     }
 
     @Test
