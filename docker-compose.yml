@@ -91,7 +91,12 @@ services:
       - "127.0.0.1:${STACK_LEDGER_PORT:-8090}:8090"
       - "127.0.0.1:${STACK_LEDGER_MANAGEMENT_PORT:-8091}:8091"
     healthcheck:
-      test: ["CMD", "curl", "-fs", "http://127.0.0.1:8091/actuator/health/readiness"]
+      # The image has neither curl nor wget.
+      test: &ready
+        - CMD
+        - bash
+        - -c
+        - exec 3<>/dev/tcp/127.0.0.1/$$MANAGEMENT_SERVER_PORT && printf 'GET /actuator/health/readiness HTTP/1.0\r\n\r\n' >&3 && grep -q '^HTTP/1.. 200' <&3
       interval: 3s
       timeout: 5s
       retries: 60
@@ -152,7 +157,7 @@ services:
       - "127.0.0.1:${STACK_APPLICATION_PORT:-8080}:8080"
       - "127.0.0.1:${STACK_APPLICATION_MANAGEMENT_PORT:-8081}:8081"
     healthcheck:
-      test: ["CMD", "curl", "-fs", "http://127.0.0.1:8081/actuator/health/readiness"]
+      test: *ready
       interval: 3s
       timeout: 5s
       retries: 60
