@@ -6,7 +6,7 @@ name: refund-fence
 
 services:
   database:
-    image: mysql:8.4
+    image: mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69
     command:
       - --character-set-server=utf8mb4
       - --collation-server=utf8mb4_bin
@@ -33,8 +33,7 @@ services:
       retries: 60
 
   temporal:
-    # The command-line tool's own image, which documents no other tag.
-    image: temporalio/temporal:latest
+    image: temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4
     command:
       - server
       - start-dev
@@ -171,7 +170,7 @@ services:
 
   prometheus:
     profiles: [watch]
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.5.0@sha256:63805ebb8d2b3920190daf1cb14a60871b16fd38bed42b857a3182bc621f4996
     ports:
       - "127.0.0.1:${STACK_PROMETHEUS_PORT:-9090}:9090"
     volumes:
@@ -185,7 +184,7 @@ services:
 
   grafana:
     profiles: [watch]
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f
     environment:
       # Whoever reaches this machine's own addresses may look; to change something needs the password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

@@ -8,7 +8,9 @@ import org.testcontainers.mysql.MySQLContainer;
 
 /** MySQL in a container. Its files go with the container: what must be kept is kept by compose (docker-compose.yml). */
 final class ContainerDatabase {
-    static final String IMAGE = "mysql:8.4";
+    private static final String TAG = "mysql:8.4.13";
+    private static final String DIGEST = "@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
+    static final String IMAGE = TAG + DIGEST;
 
     private ContainerDatabase() {}
 
@@ -16,22 +18,23 @@ final class ContainerDatabase {
         if (!DockerEngine.answers()) {
             return Optional.empty();
         }
-        progress.say("database: starting the container " + IMAGE);
+        progress.say("database: starting the container " + TAG);
         long began = System.nanoTime();
         String password = Randoms.letters(24);
+        // No tag: beside a digest, Testcontainers takes it for a part of the name.
         // The container knows root with the same password as the first user.
-        MySQLContainer container = new MySQLContainer(IMAGE).withPassword(password);
+        MySQLContainer container = new MySQLContainer("mysql" + DIGEST).withPassword(password);
         container.withCommand(arguments(place).toArray(String[]::new));
         try {
             container.start();
         } catch (ContainerLaunchException | IllegalStateException e) {
             container.stop();
-            throw new ServiceMissingException("the container " + IMAGE + " does not start: " + rootMessage(e), e);
+            throw new ServiceMissingException("the container " + TAG + " does not start: " + rootMessage(e), e);
         }
         DatabaseAddress address = DatabaseAddress.of(
                 container.getHost(), container.getMappedPort(MySQLContainer.MYSQL_PORT), "root", password);
         DatabaseServer server = new DatabaseServer(address, container::stop);
-        progress.started(began, "database: " + server.product() + " at " + server.where() + ", the container " + IMAGE);
+        progress.started(began, "database: " + server.product() + " at " + server.where() + ", the container " + TAG);
         return Optional.of(server);
     }
 
