@@ -271,6 +271,32 @@
     </profile>
 
     <profile>
+      <!-- `mvn verify` lists what the two jars ship in target/bom.json. The launcher's builds do not wait for it. -->
+      <id>sbom</id>
+      <activation><property><name>!skipTests</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <!-- No id: it replaces the one of Boot's parent, which would run in every build. -->
+              <execution>
+                <phase>verify</phase>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <outputName>bom</outputName>
+                  <excludeArtifactId>test-runner,order-service</excludeArtifactId>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
       <!-- mvn -Pcoverage verify -->
       <id>coverage</id>
       <build>
