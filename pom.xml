@@ -279,7 +279,6 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <inherited>false</inherited>
             <executions>
               <!-- No id: it replaces the one of Boot's parent, which would run in every build. -->
               <execution>
@@ -287,6 +286,7 @@
                 <configuration>
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
+                  <outputReactorProjects>false</outputReactorProjects>
                   <excludeArtifactId>test-runner,order-service</excludeArtifactId>
                 </configuration>
               </execution>
