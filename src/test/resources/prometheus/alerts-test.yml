@@ -21,11 +21,14 @@ tests:
       - {series: 'refund_excess_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
+      - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
+      - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="request_altered"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 15}]}
-      - {expr: 'sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 3}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 18}]}
+      - {expr: 'sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 4}]}
 
   # A worker died, some money came back yesterday, and an old hint was never confirmed.
   - interval: 15s

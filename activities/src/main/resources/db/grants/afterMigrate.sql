@@ -9,7 +9,7 @@ GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO '${applicationUser}'@'
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.payment_refunds TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO '${applicationUser}'@'%';

@@ -6,3 +6,5 @@ GRANT UPDATE ON `${schema}`.refund_jobs TO '${applicationUser}'@'%';
 REVOKE UPDATE ON `${schema}`.refund_jobs FROM '${applicationUser}'@'%';
 GRANT UPDATE ON `${schema}`.review_resolutions TO '${applicationUser}'@'%';
 REVOKE UPDATE ON `${schema}`.review_resolutions FROM '${applicationUser}'@'%';
+GRANT UPDATE ON `${schema}`.payment_refunds TO '${applicationUser}'@'%';
+REVOKE UPDATE ON `${schema}`.payment_refunds FROM '${applicationUser}'@'%';

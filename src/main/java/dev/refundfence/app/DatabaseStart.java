@@ -29,14 +29,14 @@ public final class DatabaseStart {
         DatabaseLogin login = login(db.url(), db.user(), db.password());
         HikariDataSource pool = null;
         try {
-
             pool = Databases.pool(login, "refunds", CONNECTIONS);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isRestricted()) {
-                LOG.warn(
-                        "only one database user is configured, or it may do too much: the append-only tables are not protected from it;"
-                                + " take a user without rights, and let ./refunds migrate grant them");
+                LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
+                        + " create a second user and run ./refunds migrate");
                 Schema.migrate(login, null);
+            } else if (checks.canChangeOrders()) {
+                LOG.warn("the database user can change orders: revoke all its rights, then run ./refunds migrate");
             }
             checks.run().forEach(LOG::warn);
             return pool;
@@ -68,7 +68,8 @@ public final class DatabaseStart {
             throw StartRefusedException.serviceMissing(
                     "The database at " + Db.where(access.url()) + " does not answer or cannot be migrated: "
                             + rootOf(e).getMessage()
-                            + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD.",
+                            + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD."
+                            + " For a duplicate entry see docs/security.md.",
                     e);
         }
     }

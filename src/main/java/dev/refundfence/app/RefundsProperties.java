@@ -60,7 +60,6 @@ public record RefundsProperties(
             @Nullable String url,
             @Nullable String user,
             @DefaultValue("") String password,
-
             @DefaultValue("") String migrationPassword) {
 
         /** The address for messages and logs: without user and settings, which may hold a password. */
@@ -114,6 +113,7 @@ public record RefundsProperties(
      * @param client the name by which the provider knows us; for the ledger
      * @param secret what we sign our requests with; at least 32 bytes; for the ledger
      * @param apiKey what we show with our requests; for Stripe
+     * @param paymentIdPrefix what the ids of new payments must begin with, where one payment has ids of several kinds; for Stripe {@code pi_}
      * @param webhookSecrets what its webhooks are signed with, one, or two while it changes; none: its webhooks are not taken
      * @param connectTimeout to connect; null: the contract's
      * @param readTimeout to hear the whole answer of one request; null: the contract's
@@ -128,6 +128,7 @@ public record RefundsProperties(
             @DefaultValue("refunds") String client,
             @Nullable String secret,
             @Nullable String apiKey,
+            @DefaultValue("") String paymentIdPrefix,
             @DefaultValue List<String> webhookSecrets,
             @Nullable Duration connectTimeout,
             @Nullable Duration readTimeout,
@@ -136,6 +137,14 @@ public record RefundsProperties(
 
         /** For a provider that has no accounts. */
         static final String NO_ACCOUNT = "default";
+
+        /** Refuses an id without the prefix with an {@link IllegalArgumentException}. */
+        void requirePrefix(String providerPaymentId) {
+            if (!providerPaymentId.startsWith(paymentIdPrefix)) {
+                throw new IllegalArgumentException(
+                        "provider_payment_id must begin with " + paymentIdPrefix + ", so that a payment has one id");
+            }
+        }
 
         /** What is set, else what the contract says. */
         Duration connectTimeoutOr(ProviderContract usual) {

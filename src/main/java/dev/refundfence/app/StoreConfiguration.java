@@ -33,6 +33,7 @@ import dev.refundfence.store.WeighClaims;
 import dev.refundfence.store.WriteBacks;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +75,11 @@ class StoreConfiguration {
     }
 
     @Bean
-    Registrations registrations(Payments payments, Providers providers) {
-        return new Registrations(
-                payments,
-                accounts(providers),
-                (name, payment) -> providers.get(name).requirePaymentId(payment));
+    Registrations registrations(Payments payments, Providers providers, RefundsProperties properties) {
+        return new Registrations(payments, accounts(providers), (name, payment) -> {
+            providers.get(name).requirePaymentId(payment);
+            Objects.requireNonNull(properties.providers().get(name)).requirePrefix(payment);
+        });
     }
 
     @Bean

@@ -9,9 +9,13 @@ import dev.refundfence.store.Cancels;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The steps that act in a caller's name. Without its signature they change nothing. Thread-safe. */
 public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancels cancels) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 
     AcceptAnswer accept(RefundOrder order) {
         RefundKey stored = RefundOrders.storedKey(order);
@@ -36,8 +40,11 @@ public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancel
         if (key == null) {
             return new CancelAnswer.NotFound();
         }
-        return verifier.refusal(key.scope(), stored.signature(), signer -> signer.cancel(key)) == null
-                ? cancels.cancel(key)
-                : new CancelAnswer.SignatureInvalid();
+        AcceptAnswer.Refused refusal = verifier.refusal(key.scope(), stored.signature(), signer -> signer.cancel(key));
+        if (refusal == null) {
+            return cancels.cancel(key);
+        }
+        LOG.warn("{}: refund {} is not cancelled", refusal.code().word(), key);
+        return new CancelAnswer.SignatureInvalid();
     }
 }

@@ -11,9 +11,13 @@ import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.RegisterResult;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Registers payments that come through Temporal. Thread-safe. */
 public final class PaymentActivityImpl implements PaymentActivity {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentActivityImpl.class);
 
     private final OrderVerifier verifier;
     private final Registrations registrations;
@@ -34,9 +38,11 @@ public final class PaymentActivityImpl implements PaymentActivity {
 
     private RegisterResult register(PaymentRequest request, @Nullable String signature) {
         AcceptAnswer.Refused refusal = verifier.refusal(request.scope(), signature, signer -> signer.payment(request));
-        return refusal == null
-                ? result(registrations.register(request))
-                : RegisterResult.refused(PaymentRefusal.of(refusal.code().word()), refusal.message());
+        if (refusal == null) {
+            return result(registrations.register(request));
+        }
+        LOG.warn("{}: payment {}/{} is not registered", refusal.code().word(), request.scope(), request.paymentId());
+        return RegisterResult.refused(PaymentRefusal.of(refusal.code().word()), refusal.message());
     }
 
     private static RegisterResult result(RegisterAnswer answer) {

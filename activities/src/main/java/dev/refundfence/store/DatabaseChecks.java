@@ -1,6 +1,7 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 
@@ -11,6 +12,7 @@ import java.util.UUID;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.output.ValidateResult;
 import org.jooq.DSLContext;
+import org.jooq.Query;
 import org.jooq.Record;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
@@ -25,6 +27,9 @@ public final class DatabaseChecks {
     private static final int ONLY_ROW = 1;
     private static final int COMMAND_DENIED = 1142;
     private static final int NO_SUCH_TABLE = 1146;
+    private static final int COLUMN_DENIED = 1143;
+    private static final int READ_ONLY_SERVER = 1290;
+    private static final int READ_ONLY_SESSION = 1792;
 
     private final Transactions transactions;
     private final DatabaseLogin login;
@@ -59,16 +64,23 @@ public final class DatabaseChecks {
 
     /** Whether the user is denied changes to the log of evidence. One that is not owns the schema, and can migrate it. */
     public boolean isRestricted() {
+        return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
+    }
+
+    /** Whether the user can change what was ordered, as after an upgrade that broke off. */
+    public boolean canChangeOrders() {
+        return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.CAPTURED_MINOR, 1L).where(DSL.falseCondition()));
+    }
+
+    private boolean isDenied(Query withoutEffect) {
         return transactions.read(sql -> {
             try {
-                sql.deleteFrom(PROVIDER_OBSERVATIONS)
-                        .where(DSL.falseCondition())
-                        .execute();
+                sql.execute(withoutEffect);
                 return false;
             } catch (DataAccessException e) {
                 SQLException cause = e.getCause(SQLException.class);
                 return switch (cause == null ? 0 : cause.getErrorCode()) {
-                    case COMMAND_DENIED -> true;
+                    case COMMAND_DENIED, COLUMN_DENIED, READ_ONLY_SERVER, READ_ONLY_SESSION -> true;
                     case NO_SUCH_TABLE -> false;
                     default -> throw e;
                 };

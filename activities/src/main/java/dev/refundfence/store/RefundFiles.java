@@ -145,8 +145,10 @@ final class RefundFiles {
                 .join(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(jobId))
-                .orderBy(REVIEW_RESOLUTIONS.ID)
+                // The newest is the one to approve: it must not be cut off.
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(MOST)
-                .fetch(Records.mapping(RefundFile.Resolved::new));
+                .fetch(Records.mapping(RefundFile.Resolved::new))
+                .reversed();
     }
 }

@@ -1,9 +1,13 @@
 package dev.refundfence.store;
 
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +34,18 @@ public final class Schema {
             locations.add(GRANTS);
             flyway.placeholders(Map.of("applicationUser", applicationUser, "schema", name(migrating.url())));
         }
-        flyway.locations(locations.toArray(String[]::new)).load().migrate();
+        Flyway migrations = flyway.locations(locations.toArray(String[]::new)).load();
+        try {
+            migrations.migrate();
+        } catch (FlywayException failed) {
+            if (Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(SQLIntegrityConstraintViolationException.class::isInstance)) {
+                // A new unique key, always a migration's first statement, met old rows. Nothing changed,
+                // but Flyway's note of the failure would keep this version and the old one from starting.
+                migrations.repair();
+            }
+            throw failed;
+        }
     }
 
     /** The versions that this program knows, compared with those that the database has; only reads. */

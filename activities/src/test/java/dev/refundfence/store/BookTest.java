@@ -59,12 +59,12 @@ class BookTest {
     void business_row_that_differs_from_its_success_is_named() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
-        store.rows.execute("UPDATE payment_refunds SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
+        store.asOwner("UPDATE payment_refunds SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
         assertThat(books.differences())
                 .contains(new BookDifference("refunded_minor", "payment shop/" + payment, 1_400, 1_500))
                 .extracting(BookDifference::what)
                 .contains("payment_refunds");
-        store.rows.execute("UPDATE payment_refunds SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
+        store.asOwner("UPDATE payment_refunds SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
     }
 
     @Test

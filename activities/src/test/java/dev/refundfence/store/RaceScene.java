@@ -6,6 +6,8 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.nio.charset.StandardCharsets;
@@ -73,8 +75,12 @@ record RaceScene(
                 manner);
     }
 
-    long proposal(RaceManner manner) {
-        return manner == RaceManner.OTHER ? proposals.getLast() : proposals.getFirst();
+    /** Approves the proposal; the other person decides the opposite, alone. */
+    ResolutionAnswer resolve(StoreFixture over, RaceManner manner) {
+        Seen review = new Seen(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
+        return manner == RaceManner.OTHER
+                ? over.resolutions.applyAlone(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED))
+                : over.resolutions.approve(proposals.getFirst(), "bob");
     }
 
     static Fence fence(RefundAttemptsRecord claim) {

@@ -34,9 +34,9 @@ enum RaceStart {
     LOOKED_UP_TOO_LONG,
     /** Claim 1 was lost before its send; claim 2 looked up, nothing was heard, and gave it back for a send that is due. */
     NEVER_SENT,
-    /** Claim 1 sent it two hours ago and handed it to a person; two different resolutions were proposed. */
+    /** Claim 1 sent it two hours ago and handed it to a person; a resolution was proposed. */
     REVIEW,
-    /** As review, and evidence took it out of there while the proposals wait; due for a look-up. */
+    /** As review, and evidence took it out of there while the proposal waits; due for a look-up. */
     REOPENED,
     /** As reopened, and claim 2 holds it for a look-up that was not begun. */
     RECLAIMED,
@@ -108,7 +108,6 @@ enum RaceStart {
 
     private static Seen proposed(StoreFixture store, Seen review) {
         store.resolutions.propose(ResolutionTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED));
-        store.resolutions.propose(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
         return review;
     }
 

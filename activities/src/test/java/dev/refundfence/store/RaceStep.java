@@ -45,7 +45,7 @@ enum RaceStep {
             case COMPLETE, RESCHEDULE, FAIL, REVIEW -> write(scene, manner);
             case OBSERVE -> observe(store, scene.unheard(manner));
             case CANCEL -> store.cancels.cancel(scene.key(), scene.seen(manner));
-            case RESOLVE -> store.resolutions.approve(scene.proposal(manner), "bob");
+            case RESOLVE -> scene.resolve(store, manner);
         };
     }
 

@@ -44,6 +44,7 @@ class SchemaTest {
                 "DELETE FROM provider_switch_changes",
                 "DELETE FROM refund_jobs",
                 "DELETE FROM payments",
+                "UPDATE payment_refunds SET amount_minor = 1",
                 "UPDATE payments SET provider_payment_id = 'x'",
                 "UPDATE payments SET captured_minor = 1",
                 "UPDATE refund_jobs SET amount_minor = 1",
@@ -119,6 +120,8 @@ class SchemaTest {
     void owner_of_a_schema_is_told_from_the_restricted_user_also_before_there_are_tables() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
                 .isTrue();
+        assertThat(new DatabaseChecks(store.transactions, store.login()).canChangeOrders())
+                .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
@@ -129,19 +132,26 @@ class SchemaTest {
     }
 
     @Test
-    void upgrade_takes_back_the_right_to_change_an_order() {
+    void upgrade_waits_until_each_payment_has_one_owner_and_takes_back_the_right_to_change_an_order() {
         SchemaAccess access = store.server.freshSchema();
         Flyway.configure()
                 .dataSource(access.url(), access.migrationUser(), access.migrationPassword())
                 .target("8")
                 .load()
                 .migrate();
+        DatabaseLogin migrating = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
             owner.execute("GRANT UPDATE ON refund_jobs TO '" + access.user() + "'@'%'");
+            for (String scope : List.of("one", "other")) {
+                owner.execute(
+                        "INSERT INTO payments VALUES (?, 'p', 'stripe', 'a', 'pi_1', 'EUR', 5, 0, 0, 0, FALSE, NOW())",
+                        scope);
+            }
+            assertThatThrownBy(() -> Schema.migrate(migrating, access.user())).hasMessageContaining("pi_1");
+            owner.execute("UPDATE payments SET provider_payment_id = 'void' WHERE scope = 'other'");
         }
 
-        Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+        Schema.migrate(migrating, access.user());
 
         try (var application = DSL.using(access.url(), access.user(), access.password())) {
             application.execute("UPDATE refund_jobs SET attempt = 1");

@@ -1,6 +1,7 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -179,18 +180,18 @@ class TransactionTest {
                             .abs())
                     .isLessThan(Duration.ofMinutes(1));
             // Written through the binding and compared by the server itself.
-            String payment = store.payment();
-            transactions.run(sql -> sql.update(PAYMENTS)
-                    .set(PAYMENTS.CREATED_AT, read)
-                    .where(PAYMENTS.PAYMENT_ID.eq(payment))
+            long job = store.accepted();
+            transactions.run(sql -> sql.update(REFUND_JOBS)
+                    .set(REFUND_JOBS.SWEPT_AT, read)
+                    .where(REFUND_JOBS.ID.eq(job))
                     .execute());
             Instant again = transactions
-                    .read(sql -> sql.fetchSingle(PAYMENTS, PAYMENTS.PAYMENT_ID.eq(payment)))
-                    .getCreatedAt();
+                    .read(sql -> sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(job)))
+                    .getSweptAt();
             assertThat(again).isEqualTo(read);
             Long hours = transactions.read(sql -> sql.fetchSingle(
-                            "SELECT ABS(TIMESTAMPDIFF(HOUR, created_at, UTC_TIMESTAMP(6))) FROM payments WHERE payment_id = '"
-                                    + payment + "'")
+                            "SELECT ABS(TIMESTAMPDIFF(HOUR, swept_at, UTC_TIMESTAMP(6))) FROM refund_jobs WHERE id = "
+                                    + job)
                     .get(0, Long.class));
             assertThat(hours).isZero();
         } finally {

@@ -24,7 +24,9 @@ final class RequestRules {
 
     static @Nullable Problem encrypted(HttpServletRequest request) {
         InetAddress from = address(request);
-        return request.isSecure() || (from != null && from.isLoopbackAddress())
+        // Tomcat removes the header of a proxy that it trusts. With one left, the sender is elsewhere.
+        boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
+        return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
                 : DeskProblem.HTTPS_REQUIRED.with("passwords are taken only over https or from this machine;"
                         + " behind a TLS proxy set server.forward-headers-strategy=native (docs/security.md)");

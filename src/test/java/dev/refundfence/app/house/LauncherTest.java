@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,29 @@ class LauncherTest {
         assertThat(in(home, "test")).contains("NullAway").endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
     }
 
+    @Test
+    void serve_migrates_first_and_runs_without_the_migration_password(@TempDir Path home) throws Exception {
+        project(home, "exit 0");
+        for (String tool : List.of("java", "javac")) {
+            Path file = Files.writeString(
+                    home.resolve("bin/" + tool), "#!/bin/sh\necho \"$* [$REFUNDS_DB_MIGRATION_PASSWORD]\"");
+            assertThat(file.toFile().setExecutable(true)).isTrue();
+        }
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
+
+        assertThat(in(
+                        home,
+                        "serve",
+                        Map.of(
+                                "JAVA_HOME",
+                                "" + home,
+                                "REFUNDS_DB_MIGRATION_USER",
+                                "owner",
+                                "REFUNDS_DB_MIGRATION_PASSWORD",
+                                "secret")))
+                .containsSubsequence("migrate [secret]", "serve []");
+    }
+
     /** The launcher, a script in Maven's place, and one source file, which is returned. */
     private static Path project(Path home, String script) throws IOException {
         Path maven =
@@ -86,7 +110,12 @@ class LauncherTest {
     }
 
     private static String in(Path home, String command) throws Exception {
+        return in(home, command, Map.of());
+    }
+
+    private static String in(Path home, String command, Map<String, String> environment) throws Exception {
         ProcessBuilder run = new ProcessBuilder("sh", "refunds", command).directory(home.toFile());
+        run.environment().putAll(environment);
         run.environment().compute("PATH", (name, path) -> home.resolve("bin") + ":" + path);
         Process launcher = run.redirectErrorStream(true).start();
         return text(launcher) + "exit " + launcher.waitFor();

@@ -117,7 +117,11 @@ class IntakeTest {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
         assertThat(shop.pay(pay, 101).brief()).isEqualTo("409 payment_conflict");
-        assertThat(house.as(OrdersHouse.OTHER).pay(pay, 101).status()).isEqualTo(201);
+        OrdersCaller other = house.as(OrdersHouse.OTHER);
+        assertThat(other.pay(pay, 100).brief()).isEqualTo("409 payment_conflict");
+        assertThat(other.put("/v1/payments/" + pay, OrdersCaller.paymentBody("its-own/" + pay, 101))
+                        .status())
+                .isEqualTo(201);
     }
 
     @Test

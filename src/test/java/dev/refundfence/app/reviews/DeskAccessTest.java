@@ -71,6 +71,7 @@ class DeskAccessTest {
         for (String address : List.of("203.0.113.7", "localhost")) {
             assertThat(send(method, path, "X-Forwarded-For", address)).isEqualTo("403 https_required");
         }
+        assertThat(send(method, path, "Forwarded", "for=203.0.113.7")).isEqualTo("403 https_required");
         String past = method.equals("GET") ? "(200|404) .*" : "415 media_type_unsupported";
         assertThat(send(method, path, "X-Forwarded-For", "203.0.113.7", "X-Forwarded-Proto", "https"))
                 .matches(past);
@@ -103,5 +104,11 @@ class DeskAccessTest {
         assertThat(stopped.brief()).isEqualTo("429 too_many_logins");
         assertThat(stopped.raw().headers().firstValue("Retry-After")).hasValue("6");
         assertThat(house.as("rita").get("/operator/v1/reviews").status()).isEqualTo(200);
+    }
+
+    @Test
+    void change_without_json_is_refused_before_any_controller_could_forget_to() {
+        assertThat(send("POST", "/operator/v1/reviews/of-a-later-version", "Content-Type", "text/plain"))
+                .isEqualTo("415 media_type_unsupported");
     }
 }

@@ -77,6 +77,10 @@ class TheftIT {
                 .asString()
                 .doesNotContain("victim", "loot-2");
 
+        assertThat(thief.register(new PaymentOrder("thief", "charge", "stripe", null, "ch_1", 1500, "TWD")))
+                .asString()
+                .contains("must begin with pi_");
+
         thief.register(payment("thief", "loot-3"));
         assertThat(thief.request(RefundOrder.of("thief", "loot-3", "loot-3", 101, "TWD")))
                 .extracting("code")

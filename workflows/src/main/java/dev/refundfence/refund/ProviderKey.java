@@ -26,6 +26,13 @@ public record ProviderKey(String value) {
     /** A UUID in its usual form. */
     public static final int UUID_LENGTH = 36;
 
+    /** It becomes part of addresses: anything but {@code a-z 0-9 -} is refused with an {@link IllegalArgumentException}. */
+    public ProviderKey {
+        if (!value.matches("[a-z0-9-]+")) {
+            throw new IllegalArgumentException("provider_key must be of a-z 0-9 -");
+        }
+    }
+
     /**
      * Makes the key of a refund.
      *

@@ -1,6 +1,7 @@
 package dev.refundfence.refund;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.ProviderContract.Alphabet;
@@ -78,5 +79,10 @@ class ProviderKeyTest {
         assertThat(promise.keyOf(refund)).hasToString("58843171-f45b-88bb-a81a-382423040f96");
         assertThat(UUID.fromString(promise.keyOf(refund).value()).version()).isEqualTo(8);
         assertThat(UUID.fromString(promise.keyOf(refund).value()).variant()).isEqualTo(2);
+    }
+
+    @Test
+    void key_that_would_change_an_address_is_refused() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new ProviderKey("../wallets"));
     }
 }
