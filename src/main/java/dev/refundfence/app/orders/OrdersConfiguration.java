@@ -16,6 +16,7 @@ import dev.refundfence.store.Refunds;
 import dev.refundfence.store.SeenNonces;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,11 +25,25 @@ import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.MediaType;
+import org.springframework.web.accept.HeaderContentNegotiationStrategy;
+import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Who may call the intake, and what it is made of. */
 @Configuration(proxyBeanMethods = false)
 @Import(ErrorPage.class)
-class OrdersConfiguration {
+class OrdersConfiguration implements WebMvcConfigurer {
+
+    /** Answers are JSON whatever a client accepts: a refusal would come after the refund was stored. Only the metrics have several formats. */
+    @Override
+    public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
+        negotiation.strategies(List.of(request -> ((HttpServletRequest) request.getNativeRequest())
+                        .getRequestURI()
+                        .startsWith("/actuator/")
+                ? new HeaderContentNegotiationStrategy().resolveMediaTypes(request)
+                : List.of(MediaType.APPLICATION_JSON, MediaType.ALL)));
+    }
 
     @Bean
     Calls signedCalls(RefundsProperties properties, SeenNonces nonces) {

@@ -59,6 +59,9 @@ record ResolutionBody(
                     DeskProblem.PROVIDER_REFUND_ID_TOO_LONG,
                     "provider_refund_id has at most " + LONGEST_ID + " characters");
         }
+        if (!providerRefundId.matches("[\\x21-\\x7e]+")) {
+            throw StrictJson.invalid("provider_refund_id must be of visible ASCII characters, without blanks");
+        }
         if (movedMinor != null && movedMinor <= 0) {
             throw new ProblemException(
                     DeskProblem.MOVED_MINOR_INVALID, "moved_minor must be more than zero, in minor units");

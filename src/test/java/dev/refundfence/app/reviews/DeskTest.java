@@ -126,6 +126,7 @@ class DeskTest {
                 "\"evidence\":null|\"reason\":\"r\"|\"provider_refund_id\":\"p\"|422 evidence_missing",
                 "\"evidence\":\"e\"|\"reason\":\" \"|\"provider_refund_id\":\"p\"|422 reason_missing",
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":5|422 provider_refund_id_missing",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"provider_refund_id\":\"p\\n\"|400 body_invalid",
                 "\"evidence\":\"e\"|\"moved_minor\":0|\"provider_refund_id\":\"p\"|422 moved_minor_invalid",
                 "\"evidence\":\"e\"|\"actor\":\"bob\"|\"provider_refund_id\":\"p\"|400 body_invalid",
                 "\"evidence\":\"e\"|\"evidence\":\"e\"|\"provider_refund_id\":\"p\"|400 body_invalid",

@@ -5,14 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.AcceptResult;
+import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.RefundWorkflow;
 import dev.refundfence.workflow.contract.Registration;
+import io.temporal.client.UpdateOptions;
+import io.temporal.client.WithStartWorkflowOperation;
+import io.temporal.client.WorkflowClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -29,6 +38,9 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.client.RestClient;
 
 /** Somebody with the Temporal namespace, another caller's secret or an account on the machine, against a running stack. */
 @Tag("service")
@@ -70,6 +82,28 @@ class TheftIT {
     }
 
     @Test
+    void answer_that_was_planted_under_an_orders_hash_is_not_heard() {
+        victim.takes("loot-4", 1500, "TWD");
+        victim.refunds().request(RefundOrder.of("victim", "loot-4", "loot-4", 100, "TWD"));
+        RefundOrder other = RefundOrder.of("victim", "loot-4", "loot-4", 999, "TWD");
+        RefundRequest request = ((RefundOrders.Parsed) RefundOrders.parse(other)).request();
+        RefundOrder stored = RefundOrder.stored("victim", "loot-4");
+        victim.refunds().await("victim", "loot-4");
+        RefundWorkflow run = victim.temporal.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(request));
+        AcceptResult planted = WorkflowClient.executeUpdateWithStart(
+                run::accept,
+                stored,
+                "ticket",
+                UpdateOptions.<AcceptResult>newBuilder()
+                        .setUpdateId(request.hash())
+                        .build(),
+                new WithStartWorkflowOperation<>(run::run, stored));
+
+        assertThat(planted.answer()).isEqualTo(AcceptResult.ALREADY_ACCEPTED);
+        assertThat(victim.refunds().request(other)).isInstanceOf(Acceptance.Conflict.class);
+    }
+
+    @Test
     void stolen_secret_gets_no_payment_that_has_an_owner_and_of_others_only_its_limit() {
         victim.takes("loot-2", 1500, "TWD");
         assertThat(thief.register(payment("thief", "loot-2")))
@@ -85,6 +119,18 @@ class TheftIT {
         assertThat(thief.request(RefundOrder.of("thief", "loot-3", "loot-3", 101, "TWD")))
                 .extracting("code")
                 .isEqualTo(RefusalCode.DAILY_LIMIT_EXCEEDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "text/csv"})
+    void accept_header_causes_no_error(String accept) {
+        assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
+                        .get()
+                        .uri("/v3/api-docs")
+                        .header("Accept", accept)
+                        .retrieve()
+                        .body(String.class))
+                .startsWith("{");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowServiceException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +159,8 @@ public final class RefundClient {
     }
 
     private Acceptance freshAnswer(RefundOrder order, RefundRequest request) {
-        Acceptance answer = ask(order, request, request.hash());
+        // Anybody can compute the hash, and could leave the answer to another question under it beforehand.
+        Acceptance answer = ask(order, request, Objects.requireNonNullElse(order.signature(), request.hash()));
         // To an update id that it has seen, Temporal repeats its old answer even after the run has closed. A refusal
         // that was not stored may be out of date by now (the payment may have become known), so that it is asked for
         // under an id of its own.

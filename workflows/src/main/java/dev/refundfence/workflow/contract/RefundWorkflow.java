@@ -19,7 +19,7 @@ public interface RefundWorkflow {
     RefundResult run(RefundOrder order);
 
     /**
-     * Stores the order, or answers what was stored before. Sent together with the start, under the request's hash as update id.
+     * Stores the order, or answers what was stored before. Sent together with the start, under the order's signature (unsigned: its hash) as update id.
      *
      * @param order judged for itself: it may differ from the one that the run was started with
      * @param ticket a name that no other question has, which the answer repeats; null for none
