@@ -40,6 +40,8 @@ spring:
 server:
   port: 8080
   shutdown: graceful
+  # Left out, Boot believes X-Forwarded-* of every private address as soon as it finds itself on Kubernetes.
+  forward-headers-strategy: none
   # A body is in memory before its sender is known: so many of the longest fit half of a heap of 512 MiB.
   tomcat.max-connections: 1000
   error.include-message: never

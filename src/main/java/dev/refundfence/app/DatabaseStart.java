@@ -69,7 +69,7 @@ public final class DatabaseStart {
                     "The database at " + Db.where(access.url()) + " does not answer or cannot be migrated: "
                             + rootOf(e).getMessage()
                             + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD."
-                            + " For a duplicate entry see docs/security.md.",
+                            + " For missing rights or a duplicate entry see docs/security.md.",
                     e);
         }
     }

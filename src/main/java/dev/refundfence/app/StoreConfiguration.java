@@ -37,12 +37,16 @@ import java.util.Objects;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The store, over one pool that was checked before anything uses it. */
 @Configuration(proxyBeanMethods = false)
 class StoreConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {
@@ -60,7 +64,13 @@ class StoreConfiguration {
     @Bean
     Acceptances acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
-        properties.clients().forEach((scope, client) -> limits.put(scope, client.limits()));
+        properties.clients().forEach((scope, client) -> {
+            limits.put(scope, client.limits());
+            if (client.limits().isEmpty()) {
+                // Also what a misspelt or empty setting comes to.
+                LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
+            }
+        });
         return new Acceptances(transactions, contracts(providers), new DailyLimits(limits));
     }
 

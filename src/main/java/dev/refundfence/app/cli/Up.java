@@ -43,6 +43,9 @@ final class Up implements Callable<Integer> {
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
             print(running.get().addresses(), System.out);
             sayOperators(progress);
+            if (allInterfaces) {
+                throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
+            }
             return ExitStatus.DONE;
         }
         return foreground ? own(progress) : detach(progress);

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 
@@ -41,6 +43,7 @@ final class Logins implements AutoCloseable {
     /** By then both limits allow one more try. */
     static final Duration RETRY_AFTER = Duration.ofMinutes(1).dividedBy(PER_NAME);
 
+    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
     private static final String BCRYPT = "{bcrypt}";
     private static final String PLAIN = "{noop}";
 
@@ -116,6 +119,8 @@ final class Logins implements AutoCloseable {
             take(byName);
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
+            // Not what was typed: it may be a password in the wrong field.
+            LOG.warn("login_failed: {}", operator == null ? "an unknown name" : operator.name());
             throw new BadCredentialsException("unknown name or wrong password");
         }
         verified.put(login, given);

@@ -134,6 +134,26 @@ class TheftIT {
     }
 
     @Test
+    void forwarded_headers_are_not_believed_unasked_even_on_kubernetes() {
+        assertThatThrownBy(() -> RestClient.create(SharedStack.STACK.applicationUrl())
+                        .get()
+                        .uri("/operator/v1/reviews")
+                        .header("X-Forwarded-For", "203.0.113.7")
+                        .header("X-Forwarded-Proto", "https")
+                        .retrieve()
+                        .toBodilessEntity())
+                .hasMessageContaining("https_required");
+    }
+
+    @Test
+    void start_names_the_callers_without_a_limit() {
+        assertThat(SharedStack.FOLDER.resolve("application.log"))
+                .content()
+                .contains("caller victim has no daily limit")
+                .doesNotContain("caller thief has no");
+    }
+
+    @Test
     void files_of_a_stack_are_private_and_hold_no_administrator() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
