@@ -1,15 +1,23 @@
 package dev.refundfence.services;
 
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.temporal.api.workflowservice.v1.ExecuteMultiOperationRequest;
+import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
 import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc;
 import io.temporal.internal.testservice.TestServicesStarter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.UUID;
 
 /** Temporal's test server inside this JVM: enough to run workflows, and nothing to look at them by. */
 final class InJvmTemporal {
@@ -36,7 +44,8 @@ final class InJvmTemporal {
         health.setStatus(WorkflowServiceGrpc.SERVICE_NAME, ServingStatus.SERVING);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .addService(health.getHealthService());
+                .addService(health.getHealthService())
+                .intercept(new Workarounds());
         temporal.getServices().forEach(builder::addService);
         try {
             Server server = builder.build().start();
@@ -47,6 +56,39 @@ final class InJvmTemporal {
         } catch (IOException e) {
             temporal.close();
             throw new ServiceMissingException("the Temporal test server cannot listen on port " + port, e);
+        }
+    }
+
+    /** For two faults of the test server (1.38) that show when a worker is killed. */
+    private static final class Workarounds implements ServerInterceptor {
+
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+                @Override
+                @SuppressWarnings("unchecked") // A rewritten request has the type of the original.
+                public void onMessage(Q request) {
+                    super.onMessage((Q) rewritten(request));
+                }
+            };
+        }
+
+        private static Object rewritten(Object request) {
+            return switch (request) {
+                // A task in a dead worker's sticky queue never times out.
+                case RespondWorkflowTaskCompletedRequest done ->
+                    done.toBuilder().clearStickyAttributes().build();
+                // An update-with-start that is repeated under its request id throws a NullPointerException.
+                case ExecuteMultiOperationRequest both -> {
+                    ExecuteMultiOperationRequest.Builder again = both.toBuilder();
+                    again.getOperationsBuilder(0)
+                            .getStartWorkflowBuilder()
+                            .setRequestId(UUID.randomUUID().toString());
+                    yield again.build();
+                }
+                default -> request;
+            };
         }
     }
 }
