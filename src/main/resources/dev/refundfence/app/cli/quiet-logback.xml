@@ -4,5 +4,7 @@
     <target>System.err</target>
     <encoder><pattern>%-5level %logger{0}: %msg%n</pattern></encoder>
   </appender>
+  <!-- The embedded Temporal server prints a stack trace for each call that times out with a killed worker. -->
+  <logger name="io.temporal.internal.testservice.TestWorkflowMutableStateImpl" level="OFF"/>
   <root level="ERROR"><appender-ref ref="err"/></root>
 </configuration>

@@ -1,14 +1,19 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.demo.Demo;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration itself, shortened: real processes, cut replies, a kill half way. */
 @Tag("service")
@@ -36,5 +41,36 @@ class DemoIT {
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
                 .containsPattern("1 +reply cut, and the money back at once");
+    }
+
+    /** With an empty cache and a bare PATH, which leaves most machines only the embedded servers. */
+    @Test
+    @Tag("long")
+    @Tag("crashes")
+    @Timeout(600)
+    void the_demo_ends_with_nothing_installed(@TempDir Path bare) throws Exception {
+        for (String folder : List.of("src", "ledger", "examples", ".mvn")) {
+            Files.createSymbolicLink(bare.resolve(folder), Path.of(System.getProperty("refunds.home"), folder));
+        }
+        Path log = bare.resolve("demo.log");
+        ProcessBuilder command = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "@.mvn/short-lived.options",
+                        "-jar",
+                        "src/target/refunds-exec.jar",
+                        "demo")
+                .directory(bare.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        command.environment().clear();
+        command.environment().put("PATH", "/usr/bin:/bin");
+
+        Process demo = command.start();
+        try {
+            assertThat(demo.waitFor()).as(Files.readString(log)).isZero();
+        } finally {
+            demo.destroy();
+        }
+        assumeTrue(Files.readString(log).contains("the test server inside this JVM"), "a temporal CLI was found");
     }
 }
