@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,14 +47,14 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     /** Answers today's total with this amount. */
     private static long add(DSLContext sql, String scope, Money amount) {
         Instant today = DatabaseClock.read(sql).truncatedTo(ChronoUnit.DAYS);
-        sql.insertInto(DAILY_TOTALS)
+        var insert = sql.insertInto(DAILY_TOTALS)
                 .set(DAILY_TOTALS.SCOPE, scope)
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())
                 .set(DAILY_TOTALS.UTC_DAY, today)
-                .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor())
-                .onDuplicateKeyUpdate()
-                .set(DAILY_TOTALS.ACCEPTED_MINOR, DAILY_TOTALS.ACCEPTED_MINOR.plus(amount.minor()))
-                .execute();
+                .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
+        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        sql.execute(
+                "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
         return sql.fetchSingle(
                         DAILY_TOTALS,
                         DAILY_TOTALS.SCOPE.eq(scope),

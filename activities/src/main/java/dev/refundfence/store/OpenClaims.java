@@ -26,6 +26,7 @@ public final class OpenClaims {
                 .and(REFUND_JOBS.ATTEMPT.eq(REFUND_ATTEMPTS.ATTEMPT))
                 .where(REFUND_ATTEMPTS.ENDED_AS.isNull())
                 .and(REFUND_ATTEMPTS.WORKER.eq(holder.worker()))
-                .and(REFUND_JOBS.STATE.eq(RefundState.RUNNING.word()))));
+                .and(REFUND_JOBS.STATE.eq(RefundState.RUNNING.word()))
+                .asTable("counted")));
     }
 }

@@ -66,8 +66,11 @@ public final class OpenCounts {
 
     private static Jobs jobs(DSLContext sql, String provider, RefundState state) {
         Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
-        int count = sql.fetchCount(
-                DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(these).limit(MOST_JOBS));
+        int count = sql.fetchCount(DSL.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .where(these)
+                .limit(MOST_JOBS)
+                .asTable("counted"));
         // Ids are given in the order of acceptance. With ORDER BY and LIMIT instead, MySQL may read the whole table.
         Long oldest = sql.select(DSL.field(
                         "TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW))
@@ -119,7 +122,8 @@ public final class OpenCounts {
                 .leftAntiJoin(OBSERVATION_MATCHES)
                 .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
-                .limit(MOST_ORPHANS));
+                .limit(MOST_ORPHANS)
+                .asTable("counted"));
     }
 
     private static long deadEvents(DSLContext sql) {

@@ -117,14 +117,13 @@ public final class ServerIdentity {
 
     // Before the others are turned: whoever is accepted from now on is looked up first anyway.
     private static int doubt(DSLContext sql) {
-        return sql.insertInto(DATABASE_IDENTITY)
+        var insert = sql.insertInto(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.ID, ONLY_ROW)
                 .set(DATABASE_IDENTITY.SERVER_UUID, name(sql))
                 .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
-                .set(DATABASE_IDENTITY.ADOPTED_AT, DatabaseClock.NOW)
-                .onDuplicateKeyUpdate()
-                .set(DATABASE_IDENTITY.ADOPTED_AT, DatabaseClock.NOW)
-                .execute();
+                .set(DATABASE_IDENTITY.ADOPTED_AT, DatabaseClock.NOW);
+        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        return sql.execute("{0} ON DUPLICATE KEY UPDATE adopted_at = {1}", insert, DatabaseClock.NOW);
     }
 
     private static int askBeforeSending(DSLContext sql, Condition these) {

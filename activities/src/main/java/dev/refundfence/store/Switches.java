@@ -76,13 +76,12 @@ public final class Switches {
     // The row is made by whoever switches first; an insert that finds it there changes nothing and its count is not
     // asked for.
     private static ProviderSwitchesRecord lock(DSLContext sql, String provider, By by) {
-        sql.insertInto(PROVIDER_SWITCHES)
+        var insert = sql.insertInto(PROVIDER_SWITCHES)
                 .set(PROVIDER_SWITCHES.PROVIDER, provider)
                 .set(PROVIDER_SWITCHES.CHANGED_BY, by.who())
-                .set(PROVIDER_SWITCHES.CHANGED_AT, DatabaseClock.NOW)
-                .onDuplicateKeyUpdate()
-                .set(PROVIDER_SWITCHES.PROVIDER, provider)
-                .execute();
+                .set(PROVIDER_SWITCHES.CHANGED_AT, DatabaseClock.NOW);
+        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
         return sql.selectFrom(PROVIDER_SWITCHES)
                 .where(PROVIDER_SWITCHES.PROVIDER.eq(provider))
                 .forUpdate()

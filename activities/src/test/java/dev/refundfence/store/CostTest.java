@@ -1,12 +1,14 @@
 package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +96,7 @@ class CostTest {
 
     @Test
     void one_refund_says_these_statements_to_the_server_and_the_driver_adds_none() {
+        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         List<String> said = new ArrayList<>(saidBy("accept", () -> far.acceptances.accept(request)));
         long job = store.rows.jobId(request.key());

@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -28,6 +29,7 @@ class DatabaseCheckTest {
 
     @Test
     void good_database_passes_and_its_identity_is_noted_once() {
+        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         DatabaseChecks checks = new DatabaseChecks(store.transactions, store.login());
         assertThat(checks.run()).isEmpty();
         assertThat(checks.run()).isEmpty();
@@ -35,6 +37,7 @@ class DatabaseCheckTest {
 
     @Test
     void another_server_is_told_and_not_refused() {
+        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         DatabaseChecks checks = new DatabaseChecks(store.transactions, store.login());
         checks.run();
         store.rows.execute("UPDATE database_identity SET server_uuid = 'another'");

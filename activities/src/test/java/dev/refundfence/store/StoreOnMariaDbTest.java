@@ -77,4 +77,7 @@ class StoreOnMariaDbTest {
 
     @Nested
     class WriteBack extends WriteBackTest {}
+
+    @Nested
+    class Limits extends DailyLimitsTest {}
 }

@@ -2,6 +2,7 @@ package dev.refundfence.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TemporalServerTest {
     @Test
     void shared_server_knows_the_search_attributes() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
         TemporalServer server = TemporalServer.shared();
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                 .setTarget(server.address())

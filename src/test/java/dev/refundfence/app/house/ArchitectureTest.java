@@ -2,6 +2,7 @@ package dev.refundfence.app.house;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -188,5 +189,17 @@ class ArchitectureTest {
     @Test
     void packages_are_free_of_cycles() {
         slices().matching(BASE + ".(*)..").should().beFreeOfCycles().check(CODE);
+    }
+
+    /** For MySQL jOOQ writes them with a row alias or a list of derived columns, which the embedded MariaDB refuses. */
+    @Test
+    void no_statement_uses_what_only_mysql_reads() {
+        assertThat(CODE.stream()
+                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .map(call -> call.getTarget().getFullName()))
+                .filteredOn(method -> method.startsWith("org.jooq."))
+                .isNotEmpty()
+                .noneMatch(method ->
+                        method.contains(".onDuplicateKeyUpdate(") || method.contains(".fetchCount(org.jooq.Select"));
     }
 }

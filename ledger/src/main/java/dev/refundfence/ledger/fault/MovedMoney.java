@@ -63,7 +63,7 @@ class MovedMoney {
                         .from(WALLET_TX)
                         .where(RETURNED)
                         .and(meant))
-                .asTable("movement", "currency", "op", "amount");
+                .asTable("movement");
         Field<String> currency = movements.field("currency", String.class);
         Field<String> op = movements.field("op", String.class);
         Field<Integer> count = DSL.count();
