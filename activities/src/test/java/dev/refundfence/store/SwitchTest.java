@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.CancelAnswer;
@@ -11,6 +12,7 @@ import dev.refundfence.refund.ClaimAnswer.Weigh;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.ProviderSwitch.By;
 import dev.refundfence.store.ProviderSwitch.Change;
 import java.time.Duration;
@@ -46,7 +48,8 @@ class SwitchTest {
     @AfterEach
     void allIsAsBefore() {
         store.rows.execute("UPDATE provider_switches SET sends_paused = FALSE, pause_reason = NULL");
-        store.rows.execute("UPDATE database_identity SET server_uuid = @@server_uuid, adopted_at = NULL");
+        store.rows.execute("UPDATE database_identity SET adopted_at = NULL"
+                + (DatabaseServer.shared().isMariaDb() ? "" : ", server_uuid = @@server_uuid"));
     }
 
     private String why(long job) {
@@ -206,6 +209,7 @@ class SwitchTest {
     }
 
     private static void serverIsAnother() {
+        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         store.rows.execute(
                 "INSERT INTO database_identity (id, server_uuid, noted_at) VALUES (1, 'another', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE server_uuid = 'another'");

@@ -68,7 +68,9 @@ final class EmbeddedDatabase {
         progress.say("database: unpacking the embedded MariaDB");
         Folders.delete(MysqlProcess.data(place));
         Folders.create(MysqlProcess.data(place));
-        try {
+        // One at a time: installations share the system's temporary folder, and delete each other's tables there.
+        FolderLock alone = FolderLock.await(Home.cache().resolve("mariadb-install"));
+        try (alone) {
             DB.newEmbeddedDB(configuration);
             Folders.write(done, "");
         } catch (ManagedProcessException e) {

@@ -58,6 +58,7 @@ final class InstalledDatabase {
         Folders.delete(MysqlProcess.data(place));
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUser());
+        arguments.add(MysqlProcess.tmpdir(place));
         arguments.addAll(List.of(
                 "--datadir=" + MysqlProcess.data(place), "--secure-file-priv=NULL", "--performance-schema=OFF"));
         if (!place.durable()) {

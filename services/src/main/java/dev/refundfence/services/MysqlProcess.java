@@ -46,6 +46,11 @@ final class MysqlProcess {
         return place.folder().resolve("server.log");
     }
 
+    /** Its own: a server that starts deletes the temporary tables that it finds there, also another server's. */
+    static String tmpdir(DatabasePlace place) {
+        return "--tmpdir=" + Folders.create(place.folder().resolve("tmp"));
+    }
+
     /** MySQL refuses to run as root unless it is told to by name. */
     static List<String> rootUser() {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
@@ -85,6 +90,7 @@ final class MysqlProcess {
         arguments.addAll(rootUser());
         arguments.addAll(List.of(
                 "--datadir=" + data(place),
+                tmpdir(place),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
                 // Relative to the data folder: the whole path may be longer than a socket's name can be.

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintStream out) {
 
     private static final Duration LONGEST_END = Duration.ofMinutes(5);
+    private static final Duration STUCK = Duration.ofMinutes(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     /**
@@ -48,7 +49,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         Submission.Result submitted = submit(orders);
         try (OurBooks books = new OurBooks(stack.applicationSchema())) {
             long bounces = programme.stream().filter(Trouble::isBounce).count();
-            awaitEnd(books, new Expected(submitted.accepted().size(), bounces), Reviewer.of(stack));
+            awaitEnd(books, new Expected(submitted.accepted(), bounces), Reviewer.of(stack));
             List<Long> misdeeds = provider.misdeeds();
             // What is hidden must be seen again before it is counted.
             provider.misbehave(List.of());
@@ -83,20 +84,27 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         stack.startApplication();
     }
 
-    /** How it must end: that many refunds closed, and of that many we know that the money came back. */
-    private record Expected(long accepted, long returned) {}
+    /** How it must end: these refunds closed, and of that many we know that the money came back. */
+    private record Expected(List<RefundOrder> accepted, long returned) {}
 
     private void awaitEnd(OurBooks books, Expected expected, Reviewer reviewer) throws SQLException {
         long deadline = System.nanoTime() + LONGEST_END.toNanos();
-        try (Bar bar = new Bar("closing", expected.accepted())) {
+        long stuckAt = System.nanoTime() + STUCK.toNanos();
+        try (Bar bar = new Bar("closing", expected.accepted().size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = books.states();
-                bar.reach(expected.accepted() - Report.undecided(states));
+                bar.reach(expected.accepted().size() - Report.undecided(states));
                 // Whose answer was lost, and whose money was back before we looked it up, was never booked: it failed.
                 if (Report.undecided(states) == 0 && books.fruitless() >= expected.returned()) {
                     return;
                 }
                 reviewer.looksAgain();
+                // On a busy machine that server can refuse a run's tasks for ever ("invalid history builder state").
+                if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
+                    out.println("the embedded Temporal server may have lost track of a run: starting new runs");
+                    expected.accepted().forEach(reviewer::unwedges);
+                    stuckAt = System.nanoTime() + STUCK.toNanos();
+                }
                 LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
             }
         }

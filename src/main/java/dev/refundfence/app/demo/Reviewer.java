@@ -1,6 +1,7 @@
 package dev.refundfence.app.demo;
 
 import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import java.util.Map;
 import org.springframework.http.MediaType;
@@ -33,6 +34,16 @@ final class Reviewer {
         if (open != null) {
             open.items().forEach(this::looksAgain);
         }
+    }
+
+    /** Gives the refund a new run, which is safe in any state. */
+    void unwedges(RefundOrder order) {
+        desk.post()
+                .uri("/refunds/{scope}/{key}/unwedge", order.scope(), order.operationKey())
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("reason", "no progress"))
+                .retrieve()
+                .toBodilessEntity();
     }
 
     private void looksAgain(Review review) {

@@ -1,8 +1,10 @@
 package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.services.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,7 +34,8 @@ class ProvidersDeskTest {
     @AfterEach
     void serverIsTheOldOne() {
         house.sql
-                .sql("UPDATE database_identity SET server_uuid = @@server_uuid, adopted_at = NULL")
+                .sql("UPDATE database_identity SET adopted_at = NULL"
+                        + (DatabaseServer.shared().isMariaDb() ? "" : ", server_uuid = @@server_uuid"))
                 .update();
     }
 
@@ -115,6 +118,7 @@ class ProvidersDeskTest {
 
     @Test
     void resume_on_a_new_server_needs_somebody_who_says_so() {
+        assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         house.sql
                 .sql("INSERT INTO database_identity (id, server_uuid, noted_at) VALUES (1, 'another', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE server_uuid = 'another'")

@@ -52,6 +52,7 @@ class RealClientTest {
 
     @Test
     void of_two_hundred_identical_requests_at_once_one_is_the_first_and_one_send_is_made() throws Exception {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
         paid();
         try (RealStage stage = RealStage.with(script)) {
             Callable<Acceptance> request = () -> stage.refunds().request(order("many", 1250));
