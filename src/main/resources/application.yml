@@ -51,6 +51,8 @@ springdoc:
   paths-to-match: /v1/**
   # The errors are described call by call.
   override-with-generic-response: false
+  # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
+  allowed-locales: en
   swagger-ui.enabled: false
 
 management:

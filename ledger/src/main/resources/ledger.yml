@@ -64,6 +64,8 @@ springdoc:
   paths-to-match: /ledger/v1/**
   # The errors are described call by call.
   override-with-generic-response: false
+  # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
+  allowed-locales: en
   api-docs.enabled: true
   swagger-ui.enabled: false
 

@@ -57,6 +57,7 @@ final class SharedStack {
                                         "thief"))
                         .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
+                        .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // So that nobody waits for a refund that lost its run.
                         .with("REFUNDS_SWEEP_EVERY", "1s")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.services.Stack;
@@ -115,6 +116,10 @@ class TheftIT {
                 .asString()
                 .contains("must begin with pi_");
 
+        assertThat(thief.register(payment("thief", "a".repeat(ProviderKey.MAX_LENGTH))))
+                .asString()
+                .contains("a refund's key");
+
         thief.register(payment("thief", "loot-3"));
         assertThat(thief.request(RefundOrder.of("thief", "loot-3", "loot-3", 101, "TWD")))
                 .extracting("code")
@@ -151,6 +156,21 @@ class TheftIT {
                 .content()
                 .contains("caller victim has no daily limit")
                 .doesNotContain("caller thief has no");
+    }
+
+    @Test
+    void api_document_is_not_built_again_for_each_language() throws IOException {
+        for (String language : List.of("en-US-aaaaa", "en-US-bbbbb", "fr", "de")) {
+            RestClient.create(SharedStack.STACK.applicationUrl())
+                    .get()
+                    .uri("/v3/api-docs")
+                    .header("Accept-Language", language)
+                    .retrieve()
+                    .body(String.class);
+        }
+        assertThat(Files.readAllLines(SharedStack.FOLDER.resolve("application.log")))
+                .filteredOn(line -> line.contains("Init duration for springdoc"))
+                .hasSize(1);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.refundfence.provider.WireAnswer;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.signature.Signable;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -53,7 +54,11 @@ public final class LedgerGateway implements ProviderGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        LedgerPayment.of(providerPaymentId);
+        // A refund of an unknown debit leaves a tombstone under its key, which would block the refund of that key.
+        if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
+            throw new IllegalArgumentException(
+                    "provider_payment_id must name a debit; this has the form of a refund's key");
+        }
     }
 
     /** Refuses a payment id of another form with an {@link IllegalArgumentException}; see {@link LedgerPayment}. */
