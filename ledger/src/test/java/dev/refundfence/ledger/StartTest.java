@@ -124,6 +124,8 @@ class StartTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("ledger")
     void busy_port_is_named() {
         TestLedger first = TestLedger.shared();
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
@@ -134,6 +136,8 @@ class StartTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("ledger")
     void verify_ends_with_0_when_the_books_are_right_and_1_when_not() throws SQLException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         try (TestLedger ledger = TestLedger.start(schema)) {
@@ -152,6 +156,8 @@ class StartTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("ledger")
     void verify_of_a_schema_without_a_ledger_ends_with_3_and_makes_nothing() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThat(verify(schema)).contains("has no ledger to look at").endsWith("exit 3\n");

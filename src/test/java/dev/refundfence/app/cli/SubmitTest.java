@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,6 +135,8 @@ class SubmitTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void killed_in_the_middle_it_goes_on_with_the_same_keys() throws Exception {
         Path file = new Batch(500).writeRefunds(home.resolve("refunds.csv"));
         CountDownLatch held = new CountDownLatch(1);
@@ -157,6 +160,8 @@ class SubmitTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("files")
     void told_to_end_it_waits_for_what_is_in_flight_and_begins_nothing_new() throws Exception {
         Path file = file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,", "r-3,pay-1,5,EUR,");
         CountDownLatch held = new CountDownLatch(1);
