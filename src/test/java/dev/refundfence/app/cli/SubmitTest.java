@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -120,13 +121,18 @@ class SubmitTest {
     @Test
     void a_line_that_gets_no_answer_does_not_keep_the_others_from_theirs() throws IOException {
         Path file = new Batch(300).writeRefunds(home.resolve("refunds.csv"));
-        // Within the second of patience it is asked three times; only then the other sender goes on.
-        CountDownLatch givesUp = new CountDownLatch(3);
+        // Line 2 is answered while line 1 waits. Line 3 holds that sender until the other has given up and gone on.
+        CountDownLatch first = new CountDownLatch(1);
+        CountDownLatch third = new CountDownLatch(1);
+        CountDownLatch fourth = new CountDownLatch(1);
         intake.alwaysFails("batch-1", (exchange, answer) -> {
-            givesUp.countDown();
-            FakeIntake.says(500, "internal_error").strike(exchange, answer);
+            exchange.getResponseHeaders().set("Retry-After", "60");
+            FakeIntake.holds(first, third)
+                    .strike(exchange, () -> new FakeIntake.Reply(500, Map.of("code", "internal_error")));
         });
-        intake.alwaysFails("batch-3", FakeIntake.holds(new CountDownLatch(1), givesUp));
+        intake.alwaysFails("batch-2", FakeIntake.holds(new CountDownLatch(1), first));
+        intake.alwaysFails("batch-3", FakeIntake.holds(third, fourth));
+        intake.alwaysFails("batch-4", FakeIntake.holds(fourth, fourth));
 
         assertThat(refunds("submit", "--at-once=2", "--give-up-after=1", file))
                 .containsPattern("accepted +- +293")

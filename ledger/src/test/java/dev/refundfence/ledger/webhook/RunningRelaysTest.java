@@ -9,9 +9,12 @@ import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -29,6 +32,7 @@ class RunningRelaysTest {
     }
 
     @Test
+    @Timeout(180)
     void client_with_a_webhook_is_told_of_its_refunds_and_the_secret_stands_in_no_log() throws Exception {
         try (Receiver receiver = Receiver.open()) {
             receiver.manner = Receiver.status(500);
@@ -36,6 +40,11 @@ class RunningRelaysTest {
                 Caller shop = withDebit(new Caller(ledger, "shop"));
                 shop.refund("refund-1", "pay-1", 100);
                 receiver.awaitArrivals(1);
+                // An arrival is counted before it is answered.
+                while (!log().contains("of shop not delivered")
+                        && !Thread.currentThread().isInterrupted()) {
+                    LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+                }
                 receiver.manner = Receiver.status(204);
                 shop.refund("refund-2", "pay-1", 100);
                 receiver.awaitArrivals(1);
