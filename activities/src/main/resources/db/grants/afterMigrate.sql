@@ -18,3 +18,6 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO '${applicationU
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO '${applicationUser}'@'%';
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO '${applicationUser}'@'%';
 GRANT SELECT ON `${schema}`.flyway_schema_history TO '${applicationUser}'@'%';
+GRANT SELECT ON `${schema}`.database_id TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT ON `${schema}`.payment_disputes TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO '${applicationUser}'@'%';

@@ -10,7 +10,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     private static final long serialVersionUID = 1L;
 
     private static final int WRONG_USE = 2;
-    private static final int SERVICE_MISSING = 3;
+    static final int SERVICE_MISSING = 3;
 
     /** The exit status of the process. */
     private final int exitCode;

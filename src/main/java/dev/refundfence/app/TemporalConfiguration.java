@@ -1,9 +1,11 @@
 package dev.refundfence.app;
 
+import dev.refundfence.activity.RowCheck;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.store.OpenClaims;
 import dev.refundfence.store.Refunds;
+import dev.refundfence.store.ServerIdentity;
 import dev.refundfence.store.Switches;
 import dev.refundfence.workflow.contract.ClaimActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
@@ -14,12 +16,14 @@ import io.temporal.common.converter.DataConverter;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 
 /** What the Temporal starter needs from us: how our types cross, and one gate worker a provider. */
 @Configuration(proxyBeanMethods = false)
@@ -57,15 +61,47 @@ class TemporalConfiguration {
         return new Budgets(rates, switches, queues::hold);
     }
 
+    /** After the gates, whose check has the better message for a server that is away; before anything polls or serves. */
+    @Bean
+    @DependsOn("gateWorkers")
+    NamespaceOwner namespaceOwner(WorkflowClient client, ServerIdentity database) {
+        NamespaceOwner owner = new NamespaceOwner(
+                client.getWorkflowServiceStubs(), client.getOptions().getNamespace(), database::databaseName);
+        owner.requireOurs();
+        return owner;
+    }
+
     @Bean
     Workers workers(WorkerFactory factory, GateWorkers gates, OpenClaims claims) {
         return new Workers(factory, gates.factory(), claims);
     }
 
+    /** The starter gives it to the main workers. */
     @Bean
-    GateWorkers gateWorkers(WorkflowClient client, Budgets budgets, ClaimActivity claimActivity, TemporalCheck check) {
+    RowCheck rowCheck(Refunds refunds) {
+        return new RowCheck(refunds);
+    }
+
+    /** What the gates' factory is made of. */
+    record GateFactory(WorkflowClient client, RowCheck rowCheck) {
+        WorkerFactory create() {
+            return WorkerFactory.newInstance(
+                    client,
+                    WorkerFactoryOptions.newBuilder()
+                            .setWorkerInterceptors(rowCheck)
+                            .build());
+        }
+    }
+
+    @Bean
+    GateFactory gateFactory(WorkflowClient client, RowCheck rowCheck) {
+        return new GateFactory(client, rowCheck);
+    }
+
+    @Bean
+    GateWorkers gateWorkers(GateFactory gates, Budgets budgets, ClaimActivity claimActivity, TemporalCheck check) {
         boolean serverHoldsRates = check.refuseIfUnfit();
-        WorkerFactory factory = WorkerFactory.newInstance(client);
+        WorkerFactory factory = gates.create();
         budgets.now().forEach((provider, rate) -> {
             Worker gate = factory.newWorker(TaskQueues.gate(provider), gateOptions(rate, serverHoldsRates));
             gate.registerActivitiesImplementations(claimActivity);

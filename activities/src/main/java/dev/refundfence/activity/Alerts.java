@@ -37,7 +37,7 @@ final class Alerts {
                         g.word(),
                         jobId,
                         claim.closedAs().word());
-            case VerifyEnd.Refuted r -> LOG.info("job {} has failed since its success was told: older news", jobId);
+            case VerifyEnd.Refuted r -> LOG.info("a look-up shows job {} as it is booked", jobId);
             case VerifyEnd.Unconfirmed u ->
                 LOG.info("evidence against job {} is not confirmed yet, next look-up in {}", jobId, u.after());
         }

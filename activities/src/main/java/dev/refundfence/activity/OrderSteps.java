@@ -4,11 +4,11 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.Acceptances;
 import dev.refundfence.store.Cancels;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,15 +22,22 @@ public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancel
         if (stored != null) {
             return acceptances.recall(stored);
         }
-        return switch (RefundOrders.parse(order)) {
-            case RefundOrders.Parsed parsed -> accept(parsed.request(), order.signature());
+        RefundOrder plain =
+                order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
+        return switch (RefundOrders.parse(plain)) {
+            case RefundOrders.Parsed parsed -> accept(parsed.request(), plain);
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };
     }
 
-    private AcceptAnswer accept(RefundRequest request, @Nullable String signature) {
+    private AcceptAnswer accept(RefundRequest request, RefundOrder order) {
         AcceptAnswer.Refused refusal =
-                verifier.refusal(request.key().scope(), signature, signer -> signer.refund(request));
+                verifier.refusal(request.key().scope(), order.signature(), signer -> signer.refund(request));
+        if (refusal == null && order.encryptedText() != null) {
+            refusal = new AcceptAnswer.Refused(
+                    RefusalCode.SIGNATURE_INVALID,
+                    "encryptedText: it was not made for this order; let RefundClient set it");
+        }
         // A stored refund needs no signature to go on: the intake and the sweep start its run without one.
         return refusal == null ? acceptances.accept(request) : acceptances.refuseUnlessStored(request, refusal);
     }

@@ -4,10 +4,13 @@ import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.workflow.contract.OrderSigner;
+import dev.refundfence.workflow.contract.RefundOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,5 +53,12 @@ public final class OrderVerifier {
         return matches
                 ? null
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this order" + fix);
+    }
+
+    /** The order with its reason and metadata; empty if none of its scope's secrets decrypts them. */
+    Optional<RefundOrder> decrypt(RefundOrder order) {
+        return signers.getOrDefault(Objects.toString(order.scope(), ""), List.of()).stream()
+                .flatMap(signer -> signer.decrypt(order).stream())
+                .findFirst();
     }
 }

@@ -10,6 +10,9 @@ import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundStarts;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityExecutionContext;
 
 /** The steps of a refund, each one line to the class that does its work. Thread-safe. */
 public final class RefundActivitiesImpl implements RefundActivities {
@@ -35,6 +38,15 @@ public final class RefundActivitiesImpl implements RefundActivities {
     @Override
     public CancelAnswer cancel(RefundOrder stored) {
         return Steps.run("cancel", () -> orders.cancel(stored));
+    }
+
+    @Override
+    public void replaceRun() {
+        ActivityExecutionContext context = Activity.getExecutionContext();
+        RefundStarts.replaceCancelled(
+                context.getWorkflowClient(),
+                context.getInfo().getWorkflowId(),
+                context.getInfo().getWorkflowRunId());
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.refundfence.store.CommitUnknownException;
 import dev.refundfence.store.DatabaseFailedException;
 import dev.refundfence.workflow.contract.FailureTypes;
 import io.temporal.activity.Activity;
-import io.temporal.activity.ActivityInfo;
 import io.temporal.failure.ApplicationFailure;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -21,10 +20,13 @@ final class Steps {
 
     private Steps() {}
 
-    @SuppressWarnings("try") // The resources take the words back from the log's context; nothing is read from them.
     static <T> T run(String step, Supplier<T> body) {
-        ActivityInfo info = Activity.getExecutionContext().getInfo();
-        try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", info.getWorkflowId());
+        return run(Activity.getExecutionContext().getInfo().getWorkflowId(), step, body);
+    }
+
+    @SuppressWarnings("try") // The resources take the words back from the log's context; nothing is read from them.
+    static <T> T run(String workflowId, String step, Supplier<T> body) {
+        try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", workflowId);
                 MDC.MDCCloseable name = MDC.putCloseable("step", step)) {
             T answer = body.get();
             LOG.debug("{} answered {}", step, answer);

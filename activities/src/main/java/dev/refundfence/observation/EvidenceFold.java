@@ -111,7 +111,11 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome withoutProofOfTheRefund() {
-        ProviderOutcome told = any(Declined.class).orElse(current);
+        // A send that a person ordered after a temporary refusal is still owed if it did not leave.
+        ProviderOutcome told = any(Declined.class)
+                .filter(refusal -> !(current instanceof ProviderOutcome.NotSent)
+                        || ((Declined) refusal).temporaryReason().isEmpty())
+                .orElse(current);
         return hints.stream().anyMatch(EvidenceFold::speaksOfMoneyThatMoves) ? doubted(told) : told;
     }
 

@@ -48,6 +48,7 @@ public final class ObservationLog {
                 .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Bounded.text(heard.statusWord(), STATUS_WORD_LENGTH))
                 .set(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
                 .set(PROVIDER_OBSERVATIONS.CURRENCY, amount == null ? null : amount.currency())
+                .set(PROVIDER_OBSERVATIONS.BANK_REFERENCE, heard.bankReference())
                 .set(PROVIDER_OBSERVATIONS.PAYLOAD, heard.payload())
                 .set(
                         PROVIDER_OBSERVATIONS.HEARD_AT,
@@ -79,7 +80,10 @@ public final class ObservationLog {
 
     private static @Nullable String refundId(NewObservation what) {
         String named = what.outcome().namedRefundId();
-        return named == null ? Bounded.orNull(what.about().providerRefundId(), REFUND_ID_LENGTH) : named;
+        String shown = what.about().providerRefundId() == null
+                ? what.heard().providerRefundId()
+                : what.about().providerRefundId();
+        return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
     }
 
     private static Observation observation(ProviderObservationsRecord row) {

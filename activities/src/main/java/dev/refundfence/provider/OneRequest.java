@@ -69,7 +69,11 @@ public final class OneRequest {
             CompletableFuture.anyOf(answer, departure.departed()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
             HttpResponse<byte[]> response = answer.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
             String text = new String(response.body(), StandardCharsets.UTF_8);
-            return new Answered(response.statusCode(), retryAfter(response), text);
+            return new Answered(
+                    response.statusCode(),
+                    retryAfter(response),
+                    text,
+                    response.headers().allValues("Idempotent-Replayed").contains("true"));
         } catch (TimeoutException late) {
             return stop(answer, departure, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {

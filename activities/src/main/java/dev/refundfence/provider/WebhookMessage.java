@@ -1,5 +1,6 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 
 /** A message that came to a webhook. */
@@ -14,4 +15,10 @@ public sealed interface WebhookMessage {
 
     /** From the provider. */
     record Authentic(ProviderEvent event) implements WebhookMessage {}
+
+    /** From the provider, about a chargeback. */
+    record Disputed(Dispute dispute) implements WebhookMessage {}
+
+    /** From the provider, about nothing that bears on refunds. It is not stored. */
+    record Ignored() implements WebhookMessage {}
 }

@@ -13,8 +13,14 @@ public sealed interface WireAnswer {
      * @param retryAfter the wait that the header {@code Retry-After} asks for in seconds; null if none, or if it names a date: two
      *     clocks would have to agree
      * @param body read as UTF-8; its size is bounded by {@link OneRequest}
+     * @param replayed whether the header {@code Idempotent-Replayed} marks it as the stored answer to an earlier request
      */
-    record Answered(int status, @Nullable Duration retryAfter, String body) implements WireAnswer {}
+    record Answered(int status, @Nullable Duration retryAfter, String body, boolean replayed) implements WireAnswer {
+        /** Not replayed. */
+        public Answered(int status, @Nullable Duration retryAfter, String body) {
+            this(status, retryAfter, body, false);
+        }
+    }
 
     /** No byte of the request left, and none will. {@code why}: one word. */
     record NotDeparted(String why) implements WireAnswer {}

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.ClaimKind;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.Seen;
@@ -20,6 +21,10 @@ final class Attempts {
 
     /** The stored word of an outcome that surely never reached the provider. */
     static final String NOT_SENT = new NotSent("").word();
+
+    static final String DECLINED = new ProviderOutcome.Declined("").word();
+
+    static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
 
     /** The stored word of a call in which nothing was heard that tells how it ended. */
     static final String UNKNOWN = new Unknown("").word();

@@ -3,6 +3,7 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * belongs to, and always the last lock that it takes: job, attempt, payment.
  */
 final class Balances {
+
+    /** What a business row takes from its payment's balance, in the payment's currency. */
+    static final Field<Long> COUNTED = DSL.coalesce(PAYMENT_REFUNDS.COUNTED_MINOR, PAYMENT_REFUNDS.AMOUNT_MINOR);
 
     private Balances() {}
 
@@ -62,29 +66,33 @@ final class Balances {
 
     /** Books a refund that happened: the promise becomes a fact, and the business row says so. */
     static void book(DSLContext sql, RefundJobsRecord job) {
-        bookMoved(sql, job, new Moved(job.getAmountMinor(), true));
+        bookMoved(sql, job, new Moved(StoredRefund.amount(job), true));
     }
 
     /**
      * What really moved.
      *
-     * @param minor how much
+     * @param money how much
      * @param wasPromised whether the refund's amount was still promised; it is not, once the refund had failed
      */
-    record Moved(long minor, boolean wasPromised) {}
+    record Moved(Money money, boolean wasPromised) {}
 
     /** Books what really moved, also beyond the room that the payment has: that is the excess. The whole promise is used up. */
     static void bookMoved(DSLContext sql, RefundJobsRecord job, Moved moved) {
+        // No exchange rate is known, so money of another currency counts as what was ordered.
+        boolean foreign = !moved.money().currency().equals(job.getCurrency());
+        long counted = foreign ? job.getAmountMinor() : moved.money().minor();
         sql.insertInto(PAYMENT_REFUNDS)
                 .set(PAYMENT_REFUNDS.JOB_ID, job.getId())
                 .set(PAYMENT_REFUNDS.SCOPE, job.getScope())
                 .set(PAYMENT_REFUNDS.PAYMENT_ID, job.getPaymentId())
-                .set(PAYMENT_REFUNDS.AMOUNT_MINOR, moved.minor())
-                .set(PAYMENT_REFUNDS.CURRENCY, job.getCurrency())
+                .set(PAYMENT_REFUNDS.AMOUNT_MINOR, moved.money().minor())
+                .set(PAYMENT_REFUNDS.CURRENCY, moved.money().currency())
+                .set(PAYMENT_REFUNDS.COUNTED_MINOR, foreign ? job.getAmountMinor() : null)
                 .set(PAYMENT_REFUNDS.PROVIDER_REFUND_ID, job.getProviderRefundId())
                 .set(PAYMENT_REFUNDS.COMPLETED_AT, DatabaseClock.NOW)
                 .execute();
-        shift(sql, job, new Shift(moved.wasPromised() ? job.getAmountMinor() : 0, moved.minor()));
+        shift(sql, job, new Shift(moved.wasPromised() ? job.getAmountMinor() : 0, counted));
     }
 
     /** What was booked for that refund, also if it came back later; null if nothing was. */
@@ -93,13 +101,21 @@ final class Balances {
                 DSL.select(PAYMENT_REFUNDS.AMOUNT_MINOR).from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(jobId)));
     }
 
+    /** The currency of what was booked; null unless it is another than the ordered one. */
+    static Field<String> otherCurrency(Field<Long> jobId) {
+        return DSL.field(DSL.select(PAYMENT_REFUNDS.CURRENCY)
+                .from(PAYMENT_REFUNDS)
+                .where(PAYMENT_REFUNDS.JOB_ID.eq(jobId))
+                .and(PAYMENT_REFUNDS.COUNTED_MINOR.isNotNull()));
+    }
+
     /** Takes the promise back. Only on proof that nothing moved. */
     static void release(DSLContext sql, RefundJobsRecord job) {
         shift(sql, job, new Shift(job.getAmountMinor(), 0));
     }
 
-    /** Notes that what was booked came back: the payment may be refunded by as much again. Answers how much it was, in minor units. */
-    static long reopen(DSLContext sql, RefundJobsRecord job) {
+    /** Notes that what was booked came back: the payment may be refunded by as much again. Answers how much it was. */
+    static Money reopen(DSLContext sql, RefundJobsRecord job) {
         int rows = sql.update(PAYMENT_REFUNDS)
                 .set(PAYMENT_REFUNDS.RETURNED_AT, DatabaseClock.NOW)
                 .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
@@ -109,9 +125,12 @@ final class Balances {
             throw new IllegalStateException("the business row of refund " + StoredRefund.key(job)
                     + " is missing: run the verification of the books");
         }
-        long moved = sql.fetchValue(booked(DSL.val(job.getId())));
-        shift(sql, job, new Shift(0, -moved));
-        return moved;
+        var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
+                .from(PAYMENT_REFUNDS)
+                .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
+                .fetchSingle();
+        shift(sql, job, new Shift(0, -booked.value1()));
+        return new Money(booked.value2(), booked.value3());
     }
 
     /**

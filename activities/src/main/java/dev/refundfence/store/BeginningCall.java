@@ -44,7 +44,7 @@ record BeginningCall(
             return Ending.rollBack(new Paused(Claims.WRONG_ACCOUNT));
         }
         PaymentsRecord payment = payment();
-        CallGround ground = CallGround.read(sql, job);
+        CallGround ground = CallGround.read(sql, job, contract);
         BeginAnswer refusal = kind == NextAction.SEND ? refusal(contract, payment, ground) : null;
         if (refusal != null) {
             return Ending.rollBack(refusal);

@@ -34,7 +34,7 @@ final class BookChecks {
                 .where(REFUND_JOBS.SCOPE.eq(PAYMENTS.SCOPE))
                 .and(REFUND_JOBS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .and(REFUND_JOBS.STATE.in(RESERVING)));
-        Field<BigDecimal> refunded = orZero(DSL.select(DSL.sum(PAYMENT_REFUNDS.AMOUNT_MINOR))
+        Field<BigDecimal> refunded = orZero(DSL.select(DSL.sum(Balances.COUNTED))
                 .from(PAYMENT_REFUNDS)
                 .where(PAYMENT_REFUNDS.SCOPE.eq(PAYMENTS.SCOPE))
                 .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))

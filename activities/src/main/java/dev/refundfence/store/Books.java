@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -24,21 +25,26 @@ public final class Books {
         this.transactions = transactions;
     }
 
-    /** A line per currency that any payment has, by its code. */
+    /** A line per currency that any payment or booking has, by its code. */
     public List<BookTotals> totals() {
         return transactions.read(sql -> {
             Map<String, Map<RefundState, Long>> jobs = jobs(sql);
             Map<String, Long> booked = booked(sql);
-            return sql.select(PAYMENTS.CURRENCY, DSL.sum(PAYMENTS.REFUNDED_MINOR), DSL.sum(PAYMENTS.RESERVED_MINOR))
+            Map<String, BookTotals> totals = new TreeMap<>();
+            // Money may have moved in a currency that no payment has.
+            booked.forEach((currency, sum) -> totals.put(currency, new BookTotals(currency, Map.of(), sum, 0, 0)));
+            sql.select(PAYMENTS.CURRENCY, DSL.sum(PAYMENTS.REFUNDED_MINOR), DSL.sum(PAYMENTS.RESERVED_MINOR))
                     .from(PAYMENTS)
                     .groupBy(PAYMENTS.CURRENCY)
-                    .orderBy(PAYMENTS.CURRENCY)
-                    .fetch(row -> new BookTotals(
+                    .forEach(row -> totals.put(
                             row.value1(),
-                            jobs.getOrDefault(row.value1(), Map.of()),
-                            booked.getOrDefault(row.value1(), 0L),
-                            minor(row.value2()),
-                            minor(row.value3())));
+                            new BookTotals(
+                                    row.value1(),
+                                    jobs.getOrDefault(row.value1(), Map.of()),
+                                    booked.getOrDefault(row.value1(), 0L),
+                                    minor(row.value2()),
+                                    minor(row.value3()))));
+            return List.copyOf(totals.values());
         });
     }
 

@@ -4,10 +4,12 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param now the database's time, read after all locks were held
  * @param pause why sends to the provider are paused; null if they are not
- * @param sendIsOpen whether a send of this refund was begun and is not known never to have reached the provider
+ * @param sendIsOpen whether a send of this refund was begun and may have moved money
  * @param notedServer the server's identity as noted at first use; null where none is noted, and empty for one without a name (MariaDB)
  */
 record CallGround(
@@ -32,14 +34,18 @@ record CallGround(
 
     private static final int UNKNOWN_SYSTEM_VARIABLE = 1193;
 
-    static CallGround read(DSLContext sql, RefundJobsRecord job) {
+    static CallGround read(DSLContext sql, RefundJobsRecord job, ProviderContract contract) {
+        // Guards every-send-was-refused and stored-refusal-is-final in docs/fencing-guards.md.
+        List<String> harmless = contract.key().resend().storesRefusals()
+                ? List.of(Attempts.NOT_SENT)
+                : List.of(Attempts.NOT_SENT, Attempts.DECLINED);
         Field<String> pause = ClaimGround.pause(job.getProvider());
         Field<Boolean> open = DSL.field(DSL.exists(DSL.selectOne()
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(job.getId()))
                 .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND.word()))
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
-                .and(REFUND_ATTEMPTS.HEARD.isNull().or(REFUND_ATTEMPTS.HEARD.ne(Attempts.NOT_SENT)))));
+                .and(REFUND_ATTEMPTS.HEARD.isNull().or(REFUND_ATTEMPTS.HEARD.notIn(harmless)))));
         Field<String> server =
                 DSL.field(DSL.select(DATABASE_IDENTITY.SERVER_UUID).from(DATABASE_IDENTITY));
         Record row = sql.select(DatabaseClock.NOW, pause, open, server).fetchSingle();

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.observation.NewObservation;
 import dev.refundfence.observation.ObservationLog;
 import dev.refundfence.observation.UnreadEvidence;
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -48,6 +49,16 @@ public final class Events {
     public EventAnswer store(Teller teller, String fileHash, SettlementLine line) {
         Teller hinting = new Teller(teller.provider(), teller.account(), false);
         return store(new Told(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event()));
+    }
+
+    /** Stores it, and marks its payment as disputed or takes the mark off. May be repeated. Returns whether a payment changed. */
+    public boolean store(Teller teller, Dispute dispute) {
+        boolean changed = false;
+        for (String payment : dispute.providerPaymentIds()) {
+            changed |=
+                    Disputes.store(transactions, new Payment.At(teller.provider(), teller.account(), payment), dispute);
+        }
+        return changed;
     }
 
     /** What was told, and by which door it came. */
@@ -102,7 +113,10 @@ public final class Events {
 
     // What it says can be judged only against an order, and there is none; its words are kept.
     private static EventAnswer unmatched(DSLContext sql, Told told) {
-        Reading reading = new Reading(null, told.event().about().providerKey(), new Unknown("of_no_refund_known"));
+        Reading reading = new Reading(
+                null,
+                told.event().about().providerKey(),
+                told.event().onlyNamesItsRefund() ? ProviderEvent.CHANGED : new Unknown("of_no_refund_known"));
         return new EventAnswer.Unmatched(append(sql, told, reading));
     }
 

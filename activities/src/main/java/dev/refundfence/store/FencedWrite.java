@@ -113,7 +113,7 @@ final class FencedWrite {
         switch (cause) {
             case COMPLETED -> {
                 Balances.book(sql, job);
-                RefundEvent.SUCCEEDED.publish(sql, job, job.getAmountMinor());
+                RefundEvent.SUCCEEDED.publish(sql, job, StoredRefund.amount(job));
             }
             case FAILED -> {
                 Balances.release(sql, job);

@@ -5,9 +5,11 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.observation.ObservationLog;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
+import java.time.Instant;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -21,10 +23,15 @@ final class LateEvidence {
     private static final Condition ANOTHER =
             PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.ne(REFUND_JOBS.PROVIDER_REFUND_ID);
 
+    private static final Condition CHANGED = PROVIDER_OBSERVATIONS
+            .OUTCOME
+            .eq(ProviderEvent.CHANGED.word())
+            .and(PROVIDER_OBSERVATIONS.DETAIL.eq(ProviderEvent.CHANGED.why()));
+
     // A refusal of a request says nothing about the refund that was booked, and neither does the failure of another
     // one; but the success of another one is money that moved twice.
     private static final Condition AGAINST = DSL.or(
-            is(RefundState.SUCCEEDED).and(DSL.or(FAILED.and(BOOKED), SUCCEEDED.and(ANOTHER))),
+            is(RefundState.SUCCEEDED).and(DSL.or(FAILED.and(BOOKED), CHANGED, SUCCEEDED.and(ANOTHER))),
             is(RefundState.FAILED).and(SUCCEEDED));
 
     private LateEvidence() {}
@@ -47,6 +54,15 @@ final class LateEvidence {
      * that is open.
      */
     static void putBack(DSLContext sql, long jobId) {
+        putBack(sql, jobId, DSL.noCondition());
+    }
+
+    /** The same for changes that were told after a look-up was claimed: its answer may be older than they are. */
+    static void putBackChangesSince(DSLContext sql, long jobId, Instant claimedAt) {
+        putBack(sql, jobId, CHANGED.and(PROVIDER_OBSERVATIONS.HEARD_AT.ge(claimedAt)));
+    }
+
+    private static void putBack(DSLContext sql, long jobId, Condition which) {
         sql.insertInto(UNREAD_EVIDENCE, UNREAD_EVIDENCE.JOB_ID, UNREAD_EVIDENCE.OBSERVATION_ID, UNREAD_EVIDENCE.SINCE)
                 .select(DSL.select(REFUND_JOBS.ID, PROVIDER_OBSERVATIONS.ID, DatabaseClock.NOW)
                         .from(PROVIDER_OBSERVATIONS)
@@ -57,6 +73,7 @@ final class LateEvidence {
                         .and(UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
                         .where(ObservationLog.isAbout(jobId))
                         .and(PROVIDER_OBSERVATIONS.VERIFIED.isFalse())
+                        .and(which)
                         .and(AGAINST))
                 .execute();
     }

@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.refund.WriteAnswer;
@@ -38,7 +39,7 @@ public final class LateWrites {
      */
     public WriteAnswer markReturned(Seen seen, String code, List<Long> weighed) {
         return apply(new Wanted(seen, Move.bounce(seen.state(), code), weighed), (sql, job) -> {
-            long moved = Balances.reopen(sql, job);
+            Money moved = Balances.reopen(sql, job);
             RefundEvent.RETURNED.publish(sql, job, moved);
         });
     }

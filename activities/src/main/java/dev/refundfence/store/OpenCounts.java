@@ -1,6 +1,5 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
@@ -93,9 +92,9 @@ public final class OpenCounts {
         reviews.put(
                 OpenReview.SUCCEEDED_AFTER_FAILED,
                 verified(sql, new VerifyEnd.Confirmed(), REFUND_JOBS.STATE.eq(RefundState.FAILED.word())));
-        Condition newest = REFUND_JOBS.ATTEMPT.eq(REFUND_ATTEMPTS.ATTEMPT);
-        reviews.put(OpenReview.PAID_TWICE, verified(sql, new VerifyEnd.PaidTwice(), newest));
-        reviews.put(OpenReview.LATE_EVIDENCE_UNCONFIRMED, verified(sql, new VerifyEnd.GivenUp(), newest));
+        for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
+            reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
+        }
         return reviews;
     }
 
@@ -116,14 +115,17 @@ public final class OpenCounts {
                 .fetchMap(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED);
     }
 
+    // Among the newest only: what was explained stays in the log for ever.
     private static long orphans(DSLContext sql) {
-        return sql.fetchCount(DSL.select(PROVIDER_OBSERVATIONS.ID)
+        long from = sql.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
-                .leftAntiJoin(OBSERVATION_MATCHES)
-                .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
-                .limit(MOST_ORPHANS)
-                .asTable("counted"));
+                .orderBy(PROVIDER_OBSERVATIONS.JOB_ID.desc(), PROVIDER_OBSERVATIONS.ID.desc())
+                .offset(MOST_ORPHANS - 1)
+                .limit(1)
+                .fetchOptional(PROVIDER_OBSERVATIONS.ID)
+                .orElse(0L);
+        return sql.fetchCount(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.ID.ge(from), Orphans.IS_OPEN);
     }
 
     private static long deadEvents(DSLContext sql) {

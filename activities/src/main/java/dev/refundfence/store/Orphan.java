@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param providerKey the merchant reference that it names; null if none
  * @param providerRefundId the provider's id that it names; null if none was understood
  * @param statusWord the provider's word for how it stands; null if none
+ * @param amountMinor what it says was refunded, in minor units; null if it does not say
+ * @param currency of that amount; null with it
  * @param heardAt when
  * @param payload its words, cut after {@link Reviews#LONGEST_PAYLOAD} characters
  */
@@ -24,5 +26,7 @@ public record Orphan(
         @Nullable String providerKey,
         @Nullable String providerRefundId,
         @Nullable String statusWord,
+        @Nullable Long amountMinor,
+        @Nullable String currency,
         Instant heardAt,
         String payload) {}

@@ -77,6 +77,7 @@ public final class Payments {
                 .set(PAYMENTS.CAPTURED_MINOR, payment.captured().minor())
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
-        return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, false));
+        return new RegisterAnswer.Registered(
+                new StoredPayment(payment, 0, 0, 0, Disputes.markIfOpen(sql, payment.at())));
     }
 }

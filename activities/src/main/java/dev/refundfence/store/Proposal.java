@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Seen;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,20 @@ public record Proposal(
      * What moved at the provider.
      *
      * @param providerRefundId the provider's id
-     * @param minor how much, in minor units of the refund's currency, above zero; null if as ordered
+     * @param minor how much, in minor units, above zero; null if as ordered
+     * @param currency ISO 4217 code; null if as ordered
      */
-    public record Moved(String providerRefundId, @Nullable Long minor) {}
+    public record Moved(
+            String providerRefundId,
+            @Nullable Long minor,
+            @Nullable String currency) {
+        /** In the refund's currency. */
+        public Moved(String providerRefundId, @Nullable Long minor) {
+            this(providerRefundId, minor, null);
+        }
+
+        Money money(Money ordered) {
+            return new Money(minor == null ? ordered.minor() : minor, currency == null ? ordered.currency() : currency);
+        }
+    }
 }

@@ -25,6 +25,7 @@ record ProposedResolution(long id, Proposal proposal) {
                 .and(REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID.isNotDistinctFrom(
                         moved == null ? null : moved.providerRefundId()))
                 .and(REVIEW_RESOLUTIONS.MOVED_MINOR.isNotDistinctFrom(moved == null ? null : moved.minor()))
+                .and(REVIEW_RESOLUTIONS.MOVED_CURRENCY.isNotDistinctFrom(moved == null ? null : moved.currency()))
                 .and(REVIEW_RESOLUTIONS.PROPOSED_BY.eq(proposal.proposedBy()))
                 .orderBy(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
@@ -49,6 +50,7 @@ record ProposedResolution(long id, Proposal proposal) {
                 .set(REVIEW_RESOLUTIONS.REASON, proposal.grounds().reason())
                 .set(REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID, moved == null ? null : moved.providerRefundId())
                 .set(REVIEW_RESOLUTIONS.MOVED_MINOR, moved == null ? null : moved.minor())
+                .set(REVIEW_RESOLUTIONS.MOVED_CURRENCY, moved == null ? null : moved.currency())
                 .set(REVIEW_RESOLUTIONS.PROPOSED_BY, proposal.proposedBy())
                 .set(REVIEW_RESOLUTIONS.PROPOSED_AT, DatabaseClock.NOW)
                 .returningResult(REVIEW_RESOLUTIONS.ID)
@@ -81,7 +83,7 @@ record ProposedResolution(long id, Proposal proposal) {
     static ProposedResolution of(ReviewResolutionsRecord row, RefundState state) {
         Resolution resolution = Resolution.of(row.getResolution());
         Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
-                ? new Proposal.Moved(row.getProviderRefundId(), row.getMovedMinor())
+                ? new Proposal.Moved(row.getProviderRefundId(), row.getMovedMinor(), row.getMovedCurrency())
                 : null;
         return new ProposedResolution(
                 row.getId(),

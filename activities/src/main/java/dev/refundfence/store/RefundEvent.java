@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Duration;
@@ -33,8 +34,8 @@ enum RefundEvent {
         publish(sql, row, null);
     }
 
-    /** As above. {@code movedMinor}: what was booked, which may be another amount than the ordered one. */
-    void publish(DSLContext sql, RefundJobsRecord row, @Nullable Long movedMinor) {
+    /** As above. {@code moved}: what was booked, which may be another amount than the ordered one. */
+    void publish(DSLContext sql, RefundJobsRecord row, @Nullable Money moved) {
         if (this != ACCEPTED && !wasRefused(row)) {
             Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
             Transactions.tellOnceCommitted(
@@ -44,7 +45,7 @@ enum RefundEvent {
                 .set(OUTBOX_EVENTS.EVENT_ID, UUID.randomUUID().toString())
                 .set(OUTBOX_EVENTS.JOB_ID, row.getId())
                 .set(OUTBOX_EVENTS.TYPE, type)
-                .set(OUTBOX_EVENTS.PAYLOAD, payload(row, movedMinor))
+                .set(OUTBOX_EVENTS.PAYLOAD, payload(row, moved))
                 .set(OUTBOX_EVENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
     }
@@ -56,7 +57,7 @@ enum RefundEvent {
 
     // As callers see a refund: what says nothing is left out. No reason and no metadata: callers may have written
     // personal data there, and events go to many.
-    private static String payload(RefundJobsRecord row, @Nullable Long movedMinor) {
+    private static String payload(RefundJobsRecord row, @Nullable Money moved) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();
         refund.put("operation_key", row.getOperationKey());
@@ -64,7 +65,10 @@ enum RefundEvent {
         refund.put("payment_id", row.getPaymentId());
         refund.put("provider", row.getProvider());
         refund.put("amount_minor", row.getAmountMinor());
-        refund.put("moved_minor", movedMinor);
+        refund.put("moved_minor", moved == null ? null : moved.minor());
+        refund.put(
+                "moved_currency",
+                moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
         refund.put("currency", row.getCurrency());
         refund.put("state", row.getState());
         refund.put("next_action", isOpen ? row.getNextAction() : null);

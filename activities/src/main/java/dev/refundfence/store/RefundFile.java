@@ -28,7 +28,7 @@ public record RefundFile(
         resolutions = List.copyOf(resolutions);
     }
 
-    /** The row of {@code refund_jobs}. {@code movedMinor}: what was booked, which may be another amount than the ordered one; null if nothing was. */
+    /** The row of {@code refund_jobs}. {@code movedMinor}: what was booked, which may be another amount than the ordered one; null if nothing was. {@code movedCurrency}: null unless that was in another currency. */
     public record Refund(
             String operationKey,
             String scope,
@@ -36,6 +36,7 @@ public record RefundFile(
             String provider,
             long amountMinor,
             @Nullable Long movedMinor,
+            @Nullable String movedCurrency,
             String currency,
             String state,
             String nextAction,
@@ -45,6 +46,7 @@ public record RefundFile(
             @Nullable String failureCode,
             String providerKey,
             @Nullable String providerRefundId,
+            @Nullable String bankReference,
             @Nullable Instant firstSentAt,
             @Nullable Instant nextRunAt,
             Instant createdAt,

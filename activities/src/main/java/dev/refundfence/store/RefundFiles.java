@@ -11,6 +11,7 @@ import dev.refundfence.observation.ObservationLog;
 import dev.refundfence.refund.Money;
 import java.util.List;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Records;
 import org.jooq.SelectField;
@@ -22,6 +23,15 @@ final class RefundFiles {
     // A refund with more than this in one list is itself a fault to be looked at in the database.
     private static final int MOST = 1_000;
 
+    /** The newest that the provider told of a refund. */
+    private static final Field<String> BANK_REFERENCE = DSL.field(DSL.select(PROVIDER_OBSERVATIONS.BANK_REFERENCE)
+            .from(PROVIDER_OBSERVATIONS)
+            .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(REFUND_JOBS.PROVIDER_ACCOUNT))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(REFUND_JOBS.PROVIDER_REFUND_ID))
+            .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
+            .limit(DSL.inline(1)));
+
     /** A refund's row as people see it, as one column. */
     static final SelectField<RefundFile.Refund> REFUND = DSL.row(
                     REFUND_JOBS.OPERATION_KEY,
@@ -30,6 +40,7 @@ final class RefundFiles {
                     REFUND_JOBS.PROVIDER,
                     REFUND_JOBS.AMOUNT_MINOR,
                     Balances.booked(REFUND_JOBS.ID),
+                    Balances.otherCurrency(REFUND_JOBS.ID),
                     REFUND_JOBS.CURRENCY,
                     REFUND_JOBS.STATE,
                     REFUND_JOBS.NEXT_ACTION,
@@ -39,6 +50,7 @@ final class RefundFiles {
                     REFUND_JOBS.FAILURE_CODE,
                     REFUND_JOBS.PROVIDER_KEY,
                     REFUND_JOBS.PROVIDER_REFUND_ID,
+                    BANK_REFERENCE,
                     REFUND_JOBS.FIRST_SENT_AT,
                     REFUND_JOBS.NEXT_RUN_AT,
                     REFUND_JOBS.CREATED_AT,
@@ -51,8 +63,10 @@ final class RefundFiles {
                     REVIEW_RESOLUTIONS.RESOLUTION,
                     REFUND_JOBS.AMOUNT_MINOR,
                     REFUND_JOBS.CURRENCY,
-                    REVIEW_RESOLUTIONS.MOVED_MINOR)
-            .mapping((word, minor, currency, moved) -> Resolution.of(word).effect(new Money(minor, currency), moved));
+                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
+                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY))
+            .mapping((word, minor, currency, movedMinor, movedCurrency) ->
+                    Resolution.of(word).effect(new Money(minor, currency), new Money(movedMinor, movedCurrency)));
 
     private RefundFiles() {}
 

@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -9,6 +10,7 @@ import dev.refundfence.refund.Scope;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.Record1;
 import org.jooq.Record2;
@@ -61,6 +63,14 @@ public final class Refunds {
             StoredRefund refund = Jobs.find(sql, key);
             return refund == null ? null : RefundFiles.of(sql, refund.row().getId());
         });
+    }
+
+    /** The refund in that row; empty if there is no such row. */
+    public Optional<RefundKey> key(long jobId) {
+        return transactions.read(sql -> sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(jobId))
+                .fetchOptional(row -> new RefundKey(new Scope(row.value1()), new OperationKey(row.value2()))));
     }
 
     /** The request that a refund came from, for whoever wakes its workflow. */

@@ -1,30 +1,20 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** What a person may decide about a refund. The words are those of {@code review_resolutions.resolution}. */
 public enum Resolution {
     /** The money moved: book what really moved. */
-    CONFIRM_SUCCEEDED(Cause.CONFIRM_SUCCEEDED),
+    CONFIRM_SUCCEEDED,
     /** No money moved and none will: the refund has failed, and its amount is free again. */
-    CONFIRM_NOTHING_MOVED(Cause.CONFIRM_NOTHING_MOVED),
+    CONFIRM_NOTHING_MOVED,
     /** Ask the provider once more. */
-    LOOK_UP_AGAIN(Cause.LOOK_UP_AGAIN),
+    LOOK_UP_AGAIN,
     /** Order the refund once more, under the same key. */
-    SEND_AGAIN(Cause.SEND_AGAIN);
-
-    private final Cause cause;
-
-    Resolution(Cause cause) {
-        this.cause = cause;
-    }
-
-    Cause cause() {
-        return cause;
-    }
+    SEND_AGAIN,
+    /** Late evidence that no look-up confirmed was wrong: the refund stays as it is and leaves the list. */
+    DISMISS;
 
     /**
      * Whether it rests on nothing having moved. Then a send must not be able to arrive any more, and nothing that was heard may be left
@@ -33,22 +23,21 @@ public enum Resolution {
     boolean restsOnSilence() {
         return switch (this) {
             case CONFIRM_NOTHING_MOVED, SEND_AGAIN -> true;
-            case CONFIRM_SUCCEEDED, LOOK_UP_AGAIN -> false;
+            case CONFIRM_SUCCEEDED, LOOK_UP_AGAIN, DISMISS -> false;
         };
     }
 
     /**
      * What it does to the money, as {@code book 15.00 EUR}. An approval repeats these words.
      *
-     * @param movedMinor what is said to have moved, in minor units; null if as ordered
+     * @param moved what is said to have moved
      */
-    String effect(Money ordered, @Nullable Long movedMinor) {
+    String effect(Money ordered, Money moved) {
         return switch (this) {
-            case CONFIRM_SUCCEEDED ->
-                "book " + (movedMinor == null ? ordered : new Money(movedMinor, ordered.currency()));
+            case CONFIRM_SUCCEEDED -> "book " + moved;
             case CONFIRM_NOTHING_MOVED -> "release " + ordered;
             case SEND_AGAIN -> "send " + ordered;
-            case LOOK_UP_AGAIN -> "none";
+            case LOOK_UP_AGAIN, DISMISS -> "none";
         };
     }
 

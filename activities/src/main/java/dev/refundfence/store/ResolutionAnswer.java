@@ -1,6 +1,7 @@
 package dev.refundfence.store;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
@@ -28,6 +29,12 @@ public sealed interface ResolutionAnswer {
 
     /** The provider's refund of that id belongs to another refund. */
     record Ambiguous(String providerRefundId) implements ResolutionAnswer {}
+
+    /** The provider said that other money moved than was ordered, and the proposal does not name it. */
+    record OtherMoneyMoved(Money moved) implements ResolutionAnswer {}
+
+    /** The database may have lost a send of this refund, and the provider was not asked since. */
+    record LookUpFirst() implements ResolutionAnswer {}
 
     /** Nobody approves what he proposed himself. */
     record OwnResolution() implements ResolutionAnswer {}

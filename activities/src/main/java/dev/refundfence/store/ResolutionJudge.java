@@ -2,10 +2,12 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.observation.ObservationLog;
 import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +36,20 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
             return new ReviewChanged(state(), new Attempt(job.getAttempt()));
         }
         if (!proposal.resolution().restsOnSilence()) {
-            return null;
+            return overlookedMismatch(proposal.moved());
         }
-        CallGround ground = CallGround.read(sql, job);
+        CallGround ground = CallGround.read(sql, job, contract);
+        if (!ground.sendIsOpen()
+                && sql.fetchExists(
+                        REFUND_ATTEMPTS,
+                        REFUND_ATTEMPTS.JOB_ID.eq(job.getId()),
+                        REFUND_ATTEMPTS.HEARD.eq(Attempts.DECLINED))) {
+            // Every send was answered with a refusal: there is nothing to wait for. But a later send may be among lost
+            // commits.
+            boolean inDoubt = proposal.resolution() == Resolution.CONFIRM_NOTHING_MOVED
+                    && (ground.isOnAnotherServer(sql) || ServerIdentity.needsLookUp(sql, job.getId()));
+            return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
+        }
         Duration untilArrived = DatabaseClock.between(ground.now(), lastSendHasArrivedAt());
         if (untilArrived.isPositive()) {
             return new TooEarly(untilArrived);
@@ -44,13 +58,39 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
         return sends && ground.isKeyTooOld(job.getFirstSentAt(), contract.resendWindow()) ? new KeyTooOld() : null;
     }
 
+    // A person may overrule the provider's answer, but not by leaving a field out.
+    private @Nullable ResolutionAnswer overlookedMismatch(Proposal.@Nullable Moved moved) {
+        if (moved == null) {
+            return null;
+        }
+        Money told = sql.select(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, PROVIDER_OBSERVATIONS.CURRENCY)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(ObservationLog.isAbout(job.getId()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(moved.providerRefundId()))
+                .and(PROVIDER_OBSERVATIONS.VERIFIED.isTrue())
+                .and(PROVIDER_OBSERVATIONS.AMOUNT_MINOR.gt(0L))
+                .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
+                .limit(1)
+                .fetchOne(Records.mapping(Money::new));
+        return told == null || moved.money(told).equals(moved.money(StoredRefund.amount(job)))
+                ? null
+                : new ResolutionAnswer.OtherMoneyMoved(told);
+    }
+
     private RefundState state() {
         return RefundState.of(job.getState());
     }
 
     private boolean isAsSeen(Proposal proposal) {
-        boolean open = state() == RefundState.MANUAL_REVIEW
-                || (state() == RefundState.FAILED && proposal.resolution() == Resolution.CONFIRM_SUCCEEDED);
+        boolean open = switch (proposal.resolution()) {
+            case DISMISS ->
+                sql.fetchExists(
+                        REFUND_JOBS,
+                        REFUND_JOBS.ID.eq(job.getId()),
+                        Reviews.hasOpenAlert(OpenReview.LATE_EVIDENCE_UNCONFIRMED));
+            case CONFIRM_SUCCEEDED -> state() == RefundState.MANUAL_REVIEW || state() == RefundState.FAILED;
+            case CONFIRM_NOTHING_MOVED, LOOK_UP_AGAIN, SEND_AGAIN -> state() == RefundState.MANUAL_REVIEW;
+        };
         return open
                 && state() == proposal.seen().state()
                 && job.getAttempt() == proposal.seen().attempt().number();
@@ -65,7 +105,7 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
     // person's word alone does not.
     private boolean lacksProof(Proposal proposal) {
         Proposal.Moved moved = proposal.moved();
-        return state() == RefundState.FAILED && (moved == null || !isProven(moved.providerRefundId()));
+        return state() == RefundState.FAILED && moved != null && !isProven(moved.providerRefundId());
     }
 
     // A refund that failed after its success was heard gave its money back.

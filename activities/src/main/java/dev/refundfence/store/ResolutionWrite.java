@@ -1,10 +1,14 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.observation.NewObservation;
 import dev.refundfence.observation.ObservationLog;
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -25,7 +29,15 @@ final class ResolutionWrite {
     static boolean apply(DSLContext sql, ProposedResolution proposed, @Nullable String approver) {
         Proposal proposal = proposed.proposal();
         Seen seen = proposal.seen();
+        if (proposal.resolution() == Resolution.DISMISS) {
+            proposed.markApplied(sql, approver);
+            return true;
+        }
         Move move = move(proposal);
+        if (proposal.resolution() == Resolution.SEND_AGAIN && ServerIdentity.needsLookUp(sql, seen.jobId())) {
+            // An earlier send_again and its success may be among the lost commits.
+            move.columns().put(REFUND_JOBS.NEXT_ACTION, NextAction.RECONCILE.word());
+        }
         if (!FencedRow.update(sql, seen, move.columns())) {
             return false;
         }
@@ -49,8 +61,9 @@ final class ResolutionWrite {
         return switch (proposal.resolution()) {
             case CONFIRM_SUCCEEDED -> Move.confirmSucceeded(from, named(moved), reason);
             case CONFIRM_NOTHING_MOVED -> Move.confirmNothingMoved(from, reason);
-            case LOOK_UP_AGAIN, SEND_AGAIN ->
-                Move.backFromReview(from, proposal.resolution().cause(), reason);
+            case LOOK_UP_AGAIN -> Move.backFromReview(from, Cause.LOOK_UP_AGAIN, reason);
+            case SEND_AGAIN -> Move.backFromReview(from, Cause.SEND_AGAIN, reason);
+            case DISMISS -> throw new IllegalArgumentException("dismiss changes no state");
         };
     }
 
@@ -69,13 +82,13 @@ final class ResolutionWrite {
                 if (Balances.get(sql, job).getExcessMinor() > 0) {
                     Transactions.tellOnceCommitted(sql, new RefundNews.Exceeded());
                 }
-                RefundEvent.SUCCEEDED.publish(sql, job, moved.minor());
+                RefundEvent.SUCCEEDED.publish(sql, job, moved.money());
             }
             case CONFIRM_NOTHING_MOVED -> {
                 Balances.release(sql, job);
                 RefundEvent.FAILED.publish(sql, job);
             }
-            case LOOK_UP_AGAIN, SEND_AGAIN -> {
+            case LOOK_UP_AGAIN, SEND_AGAIN, DISMISS -> {
                 // The money stays promised; the next event says what came of it.
             }
         }
@@ -84,9 +97,9 @@ final class ResolutionWrite {
     // A failure gave its promise back, so what is confirmed after it takes the room that the payment has by now.
     private static Balances.Moved moved(Proposal proposal, RefundJobsRecord job) {
         Proposal.Moved moved = proposal.moved();
-        Long minor = moved == null ? null : moved.minor();
+        Money ordered = StoredRefund.amount(job);
         return new Balances.Moved(
-                minor == null ? job.getAmountMinor() : minor, proposal.seen().state() != RefundState.FAILED);
+                moved == null ? ordered : moved.money(ordered), proposal.seen().state() != RefundState.FAILED);
     }
 
     /**
@@ -95,8 +108,7 @@ final class ResolutionWrite {
      */
     private static void observe(DSLContext sql, ProposedResolution proposed, RefundJobsRecord job) {
         Proposal proposal = proposed.proposal();
-        Money amount =
-                proposal.moved() == null ? null : new Money(moved(proposal, job).minor(), job.getCurrency());
+        Money amount = proposal.moved() == null ? null : moved(proposal, job).money();
         Transactions.tellOnceCommitted(sql, new RefundNews.Observed("resolution", true));
         ObservationLog.append(
                 sql,
@@ -116,7 +128,8 @@ final class ResolutionWrite {
         return switch (proposal.resolution()) {
             case CONFIRM_SUCCEEDED -> new Succeeded(named(proposal.moved()));
             case CONFIRM_NOTHING_MOVED -> new Declined(proposal.resolution().word());
-            case LOOK_UP_AGAIN, SEND_AGAIN -> new Unknown(proposal.resolution().word());
+            case LOOK_UP_AGAIN, SEND_AGAIN, DISMISS ->
+                new Unknown(proposal.resolution().word());
         };
     }
 

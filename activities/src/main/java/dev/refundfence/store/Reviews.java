@@ -1,6 +1,5 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -109,16 +108,21 @@ public final class Reviews {
                         PROVIDER_OBSERVATIONS.PROVIDER_KEY,
                         PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
                         PROVIDER_OBSERVATIONS.STATUS_WORD,
+                        PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
+                        PROVIDER_OBSERVATIONS.CURRENCY,
                         PROVIDER_OBSERVATIONS.HEARD_AT,
                         DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, LONGEST_PAYLOAD))
                 .from(PROVIDER_OBSERVATIONS)
-                .leftAntiJoin(OBSERVATION_MATCHES)
-                .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
+                .where(Orphans.IS_OPEN)
                 .and(PROVIDER_OBSERVATIONS.ID.gt(after))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
                 .limit(limit)
                 .fetch(Records.mapping(Orphan::new)));
+    }
+
+    /** Takes these orphans off the list; the evidence stays. Passes over ids that are not on it, so it may be repeated. Returns how many were. */
+    public int dismissOrphans(List<Long> ids, String operator, String reason) {
+        return transactions.run(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {
@@ -145,11 +149,21 @@ public final class Reviews {
     private static Select<
                     Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
             lastEndedAs(String end) {
-        return listed(DSL.inline(end))
-                .where(DSL.row(REFUND_JOBS.ID, REFUND_JOBS.ATTEMPT)
-                        .in(DSL.select(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
-                                .from(REFUND_ATTEMPTS)
-                                .where(REFUND_ATTEMPTS.ENDED_AS.eq(end))));
+        return listed(DSL.inline(end)).where(hasOpenAlert(end));
+    }
+
+    /** Whether a refund's newest claim ended as that, and nobody has dismissed it. */
+    static Condition hasOpenAlert(String end) {
+        return DSL.row(REFUND_JOBS.ID, REFUND_JOBS.ATTEMPT)
+                .in(DSL.select(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
+                        .from(REFUND_ATTEMPTS)
+                        .where(REFUND_ATTEMPTS.ENDED_AS.eq(end)))
+                .andNotExists(DSL.selectOne()
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                        .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
+                        .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.DISMISS.word()))
+                        .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
     }
 
     private static SelectJoinStep<

@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.DATABASE_ID;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
@@ -50,6 +51,29 @@ public final class ServerIdentity {
         return transactions.read(ServerIdentity::isNew);
     }
 
+    /** Names a database. A restored backup has the same id, so schema and server are part of the name. */
+    public record DatabaseName(String id, String schema, String server) {
+        /** Whether the two differ at most in their server. */
+        public boolean hasSameTables(DatabaseName other) {
+            return id.equals(other.id) && schema.equals(other.schema);
+        }
+
+        /** Stored in Temporal and compared there: the form must not change. */
+        @Override
+        public String toString() {
+            return "schema " + schema + " (id " + id + ") on server " + server;
+        }
+    }
+
+    /** The name of the database that answers now. */
+    public DatabaseName databaseName() {
+        return transactions.read(sql -> new DatabaseName(
+                sql.fetchSingle(DATABASE_ID).getId(),
+                "" + sql.fetchValue("SELECT DATABASE()"),
+                Objects.requireNonNullElseGet(
+                        DatabaseChecks.serverUuid(sql), () -> "" + sql.fetchValue("SELECT @@hostname"))));
+    }
+
     static boolean isNew(DSLContext sql) {
         return isNew(sql, sql.selectFrom(DATABASE_IDENTITY).fetchOne());
     }
@@ -86,6 +110,21 @@ public final class ServerIdentity {
     /** Whether a refund of which we know no send may have been sent all the same. */
     static Condition isInDoubt() {
         return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(isRecent()));
+    }
+
+    /** Whether commits may have been lost since the provider last said that it does not have this refund. */
+    static boolean needsLookUp(DSLContext sql, long jobId) {
+        return sql.fetchExists(
+                DATABASE_IDENTITY,
+                isRecent(),
+                DATABASE_IDENTITY
+                        .ADOPTED_AT
+                        .gt(DSL.select(REFUND_JOBS.CREATED_AT).from(REFUND_JOBS).where(REFUND_JOBS.ID.eq(jobId)))
+                        .andNotExists(DSL.selectOne()
+                                .from(REFUND_ATTEMPTS)
+                                .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
+                                .and(REFUND_ATTEMPTS.HEARD.eq(Attempts.NOT_FOUND))
+                                .and(REFUND_ATTEMPTS.CALLED_AT.gt(DATABASE_IDENTITY.ADOPTED_AT))));
     }
 
     private static Condition isRecent() {

@@ -12,6 +12,7 @@ import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,13 +40,10 @@ record StoredRefund(RefundJobsRecord row, Instant now, boolean unread) {
         return new Money(row.getAmountMinor(), row.getCurrency());
     }
 
-    /** The request that it came from, for whoever starts its workflow again. */
+    /** The request that it came from, for its workflow: without reason and metadata, which must not reach Temporal. */
     static RefundRequest request(RefundJobsRecord row) {
         return new RefundRequest(
-                key(row),
-                row.getPaymentId(),
-                amount(row),
-                new RefundRequest.Extras(row.getReason(), row.getPriority(), Labels.of(row.getMetadata())));
+                key(row), row.getPaymentId(), amount(row), new RefundRequest.Extras(null, row.getPriority(), Map.of()));
     }
 
     RefundStatus status() {

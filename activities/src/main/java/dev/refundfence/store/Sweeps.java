@@ -27,6 +27,7 @@ public final class Sweeps {
 
     private final Transactions transactions;
     private final AtomicLong lookedAt = new AtomicLong();
+    private final AtomicLong lastReview = new AtomicLong();
 
     /** Over the database of {@code transactions}. */
     public Sweeps(Transactions transactions) {
@@ -54,6 +55,20 @@ public final class Sweeps {
      */
     public List<RefundRequest> withUnreadEvidence(int limit, Duration after) {
         return mark(sql -> unreadIds(sql, limit, after));
+    }
+
+    /** The next page of refunds in review; after the last page, the first again. Writes nothing. */
+    public List<RefundRequest> inReview(int limit) {
+        List<RefundJobsRecord> page = transactions.read(sql -> sql.selectFrom(REFUND_JOBS)
+                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()))
+                // True of all of them; it makes the page one range of the index on state and lease.
+                .and(REFUND_JOBS.LEASE_UNTIL.isNull())
+                .and(REFUND_JOBS.ID.gt(lastReview.get()))
+                .orderBy(REFUND_JOBS.ID)
+                .limit(limit)
+                .fetch());
+        lastReview.set(page.size() < limit ? 0 : page.getLast().getId());
+        return page.stream().map(StoredRefund::request).toList();
     }
 
     /** Notes for whoever counts that an overdue refund had no workflow run and got one. Stores nothing. */

@@ -6,6 +6,7 @@ import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.ClaimKind;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.VerifyEnd;
@@ -67,11 +68,14 @@ final class VerifyWrite {
 
     private Ending<Optional<WriteAnswer>> tryTo(
             DSLContext sql, Verifying verifying, VerifyEnd end, List<Long> weighed) {
-        if (lockHeld(sql, verifying) == null || !FencedRow.update(sql, seen(verifying), columns(verifying, end))) {
+        Held held = lockHeld(sql, verifying);
+        if (held == null || !FencedRow.update(sql, seen(verifying), columns(verifying, end))) {
             return Ending.rollBack(Optional.empty());
         }
         if (!(end instanceof Unconfirmed)) {
             UnreadEvidence.delete(sql, verifying.fence().jobId(), weighed);
+            LateEvidence.putBackChangesSince(
+                    sql, verifying.fence().jobId(), held.attempt().getClaimedAt());
         }
         Attempts.end(sql, Attempts.of(verifying.fence()), end.word());
         StoredRefund after = Jobs.read(sql, verifying.fence().jobId());
@@ -99,7 +103,7 @@ final class VerifyWrite {
     }
 
     private void bookBounce(DSLContext sql, Verifying verifying, Bounced bounced, RefundJobsRecord job) {
-        long moved = Balances.reopen(sql, job);
+        Money moved = Balances.reopen(sql, job);
         RefundEvent.RETURNED.publish(sql, job, moved);
         Transitions.add(
                 sql,

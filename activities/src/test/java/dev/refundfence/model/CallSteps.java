@@ -70,7 +70,7 @@ final class CallSteps {
 
     /** Judged at the call itself: between the decision and here lie waits of any length. */
     private boolean mayResend(World world) {
-        return setting.contract().mayResend && world.job.keyAge == 0;
+        return (setting.contract().mayResend && world.job.keyAge == 0) || world.isRefusedForNow(setting);
     }
 
     /** What no begin-call may let through is judged here from the state, whatever the checks before said. */

@@ -36,7 +36,18 @@ final class Decide {
             return EnumSet.of(Resolve.LOOK_UP_NEXT, Resolve.REVIEW);
         }
         if (all.says(Answer.DECLINED) || unstored == Answer.DECLINED) {
-            return declined(world, unstored);
+            Set<Resolve> possible = declined(world, unstored);
+            // Any refusal may be a temporary one: a person is asked, or the send that a person ordered is repeated.
+            if (world.isRefusedForNow(setting)) {
+                possible.add(Resolve.REVIEW);
+                if (world.job.next == Kind.SEND) {
+                    possible.add(Resolve.SEND_NEXT);
+                }
+            }
+            if (unstored == Answer.NOT_SENT) {
+                possible.addAll(undecided(world, worker));
+            }
+            return possible;
         }
         return undecided(world, worker);
     }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,20 @@ class FullProtocolTest {
     @Tag("model")
     void nothing_forbidden_happens_with_any_two_faults() throws Exception {
         search(Configurations.groups());
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nothing_forbidden_happens_when_a_refused_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
+        search(Stream.of(Contract.values())
+                .map(contract -> new Configurations.Group(
+                        contract + " sent again with",
+                        Stream.of(Fault.LOST_REPLY, Fault.DELAY, Fault.COPY, Fault.CRASH, Fault.UNREACHABLE)
+                                .map(fault ->
+                                        Setting.of(contract, Set.of(Fault.REFUSE, Fault.FORGET, Fault.OPERATOR, fault)))
+                                .toList()))
+                .toList());
     }
 
     private static void search(List<Configurations.Group> groups) throws Exception {

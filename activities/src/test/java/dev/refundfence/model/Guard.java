@@ -142,12 +142,22 @@ enum Guard {
             Breach.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
             "A refusal closes the refund only if no other send can have been carried out.",
-            "The second order is refused, the first one is carried out, and the books say failed."),
+            "One order is refused, another is carried out, and the books say failed."),
     DECLINED_IS_NOT_FAILED(
             Breach.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
             "After a success is booked, the refusal of another request changes nothing.",
             "The late refusal of an old order takes back a refund whose money is gone."),
+    EVERY_SEND_WAS_REFUSED(
+            Breach.MONEY_TWICE,
+            one(EXECUTES_FAILED_AGAIN, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
+            "After a temporary refusal the key's age does not matter only if every send that may have arrived was refused.",
+            "One send is refused, the next is carried out unheard, and a third leaves when the key is forgotten."),
+    STORED_REFUSAL_IS_FINAL(
+            Breach.CLOSED_WRONG,
+            one(REPLAYS, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
+            "Where one refusal speaks for all requests under its key, no refusal is temporary.",
+            "A send after the key's life is carried out unheard, and the old refusal fails the refund."),
     FAILED_WAITS(
             Breach.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),

@@ -117,6 +117,9 @@ final class Late {
         if (!stands || !open || (releases && world.unread != 0) || (failed && !PeopleSteps.isProven(world))) {
             return "review changed";
         }
+        if (world.isRefusedForNow(setting)) {
+            return "applied";
+        }
         if (releases && world.everSent() && !world.job.flightOver) {
             return "too early";
         }

@@ -58,7 +58,10 @@ final class PeopleSteps {
         operator.acts++;
         operator.seen = world.job.state;
         operator.attempt = world.job.attempt;
-        operator.landed = world.job.flightOver || !world.everSent() || !setting.keeps(Guard.OPERATOR_WAITS);
+        operator.landed = world.job.flightOver
+                || !world.everSent()
+                || world.isRefusedForNow(setting)
+                || !setting.keeps(Guard.OPERATOR_WAITS);
         Refund shown = shown(world);
         operator.sawMoney = shown == Refund.DONE;
         operator.sawNothing = shown != Refund.DONE && shown != Refund.PENDING;
@@ -76,7 +79,9 @@ final class PeopleSteps {
             choices.fault(Fault.OPERATOR, () -> "the operator confirms: succeeded", PeopleSteps::confirmSucceeded);
         } else if (!world.operator.sawMoney && review && mayRelease(world)) {
             choices.fault(Fault.OPERATOR, () -> "the operator confirms: nothing moved", PeopleSteps::release);
-            if (world.openSends() == 0 || (setting.contract().mayResend && world.job.keyAge == 0)) {
+            if (world.openSends() == 0
+                    || world.isRefusedForNow(setting)
+                    || (setting.contract().mayResend && world.job.keyAge == 0)) {
                 choices.fault(
                         Fault.OPERATOR,
                         () -> "the operator orders: send again",
@@ -152,6 +157,7 @@ final class PeopleSteps {
                 world.job.state = RefundState.FAILED;
                 world.job.reserved = 0;
             }
+            case DISMISS -> throw new IllegalArgumentException("dismiss changes nothing that the model has");
             case LOOK_UP_AGAIN, SEND_AGAIN -> {
                 world.job.state = RefundState.READY;
                 world.job.next = resolution == Resolution.SEND_AGAIN ? Kind.SEND : Kind.RECONCILE;

@@ -2,6 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.Resolution;
+import java.util.EnumSet;
 import java.util.Random;
 
 /** Operations of nobody in particular: with fences that were never given, that are half of one and half of another, or that are old. */
@@ -30,7 +31,9 @@ record Strangers(Random random, World world) {
     }
 
     private Operation resolving(RefundState seen) {
-        return new Operation.Resolving(new Operation.Look(seen, nearly()), one(Resolution.values()));
+        return new Operation.Resolving(
+                new Operation.Look(seen, nearly()),
+                one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)));
     }
 
     private Operation begin() {

@@ -90,6 +90,17 @@ final class World {
         return open;
     }
 
+    /** Whether the refund was refused and may be sent as if for the first time: at once, and whatever the key's age. */
+    boolean isRefusedForNow(Setting setting) {
+        int refused = 0;
+        for (Row row : rows) {
+            refused += row.isOpenSend() && row.heard == Answer.DECLINED ? 1 : 0;
+        }
+        return refused > 0
+                && (refused == openSends() || !setting.keeps(Guard.EVERY_SEND_WAS_REFUSED))
+                && (!setting.contract().storesRefusals || !setting.keeps(Guard.STORED_REFUSAL_IS_FINAL));
+    }
+
     /** Whether {@code first_sent_at} is set: it stays so whatever the send turns out to have been. */
     boolean everSent() {
         for (Row row : rows) {

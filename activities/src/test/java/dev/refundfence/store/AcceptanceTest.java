@@ -73,7 +73,7 @@ class AcceptanceTest {
                 ((Accepted) store.acceptances.accept(first)).refund().status().jobId();
         assertThat(store.acceptances.accept(other)).isInstanceOf(AlreadyAccepted.class);
         assertThat(store.rows.job(job).getReason()).isEqualTo("broken");
-        assertThat(Labels.of(store.rows.job(job).getMetadata())).containsEntry("colour", "red");
+        assertThat(store.rows.job(job).getMetadata()).contains("colour", "red");
     }
 
     @Test

@@ -194,6 +194,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             answer = session.resolutions.approve(waiting.id(), "bob");
         }
         return switch (answer) {
+            case ResolutionAnswer.OtherMoneyMoved other -> "other money moved";
+            case ResolutionAnswer.LookUpFirst first -> "look up first";
             case ResolutionAnswer.Applied a -> "applied";
             case ResolutionAnswer.ReviewChanged c -> "review changed";
             case ResolutionAnswer.TooEarly e -> "too early";

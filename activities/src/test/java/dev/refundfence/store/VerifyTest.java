@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class VerifyTest {
@@ -228,5 +231,34 @@ class VerifyTest {
         assertThat(again.code()).isEqualTo(refused.code());
         assertThat(again.message()).isEqualTo(refused.message());
         assertThat(again.told().status().unread()).isTrue();
+    }
+
+    @Test
+    void change_that_is_told_during_a_look_up_gets_a_look_up_of_its_own() {
+        long job = store.closedAsSucceeded().jobId();
+        store.told(job, ProviderEvent.CHANGED, false);
+        Verifying claim = verifying(job);
+        long during = store.told(job, ProviderEvent.CHANGED, false);
+
+        verifications.end(claim, new VerifyEnd.Refuted(), store.rows.unread(job));
+
+        assertThat(store.rows.unread(job)).containsExactly(during);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void unconfirmed_evidence_can_be_dismissed_and_a_second_payment_cannot(boolean paidTwice) {
+        long job = doubted().jobId();
+        Verifying claim = verifying(job);
+        verifications.end(
+                claim, paidTwice ? new VerifyEnd.PaidTwice() : new VerifyEnd.GivenUp(), store.rows.unread(job));
+
+        store.resolutions.applyAlone(
+                ResolutionTest.proposal(StoreFixture.seen(claim.fence(), RefundState.SUCCEEDED), Resolution.DISMISS));
+
+        assertThat(new Reviews(store.transactions).open(new Reviews.Page(null, null, null, 500)))
+                .filteredOn(review -> review.id() == job)
+                .hasSize(paidTwice ? 1 : 0);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
     }
 }

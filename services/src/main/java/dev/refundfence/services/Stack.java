@@ -28,6 +28,7 @@ public final class Stack implements AutoCloseable {
     private final Instance ledger;
     private final Instance application;
     private final List<Instance> others = new ArrayList<>();
+    private boolean closed;
 
     private Stack(Progress progress, StackPlan plan, Services services) {
         this.progress = progress;
@@ -230,6 +231,14 @@ public final class Stack implements AutoCloseable {
         others.forEach(Instance::stop);
         application.stop();
         ledger.stop();
+        if (!isOurs(StackPort.TEMPORAL)
+                && isOurs(StackPort.DATABASE)
+                && plan.temporal() != TemporalPlace.Keeping.FILE_WITH_UI
+                && !closed) {
+            // This database is thrown away, so it must not keep somebody's namespace.
+            new TemporalProbe(temporal.address(), temporal.namespace()).releaseNamespace(progress);
+        }
+        closed = true;
         temporal.close();
         database.close();
     }

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
+import io.temporal.api.workflowservice.v1.DeleteScheduleRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
@@ -38,6 +39,25 @@ final class TemporalProbe {
                 Pause.briefly();
             }
             return false;
+        } finally {
+            stubs.shutdownNow();
+        }
+    }
+
+    /** Lets another database use the namespace. A failure is told, not thrown. */
+    void releaseNamespace(Progress progress) {
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
+        try {
+            stubs.blockingStub()
+                    .withDeadlineAfter(5, TimeUnit.SECONDS)
+                    .deleteSchedule(DeleteScheduleRequest.newBuilder()
+                            .setNamespace(namespace)
+                            .setScheduleId(TemporalServer.OWNER_SCHEDULE)
+                            .build());
+        } catch (StatusRuntimeException e) {
+            progress.say("temporal: delete the schedule " + TemporalServer.OWNER_SCHEDULE + " yourself: "
+                    + e.getStatus().getCode());
         } finally {
             stubs.shutdownNow();
         }

@@ -19,6 +19,9 @@ public final class TemporalServer implements AutoCloseable {
             "RefundAttempt", "Int",
             "RefundAmountMinor", "Int")));
 
+    /** The id of the schedule that records which database uses a namespace. */
+    public static final String OWNER_SCHEDULE = "refund-fence-database";
+
     private final String address;
     private final String namespace;
     private final @Nullable String uiUrl;

@@ -2,10 +2,12 @@ package dev.refundfence.app.cli;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
@@ -36,11 +38,37 @@ final class Orphans implements Callable<Integer> {
             Cells.print(
                     out,
                     page.path("items"),
-                    List.of("id", "provider", "kind", "provider_key", "provider_refund_id", "status_word", "heard_at"));
+                    List.of(
+                            "id",
+                            "provider",
+                            "kind",
+                            "provider_key",
+                            "provider_refund_id",
+                            "status_word",
+                            "amount_minor",
+                            "currency",
+                            "heard_at"));
             if (!page.path("next_cursor").isNull()) {
                 out.println("  … and more: --cursor " + page.path("next_cursor").asString(""));
             }
         }
+        out.flush();
+        return ExitStatus.DONE;
+    }
+
+    @Command(
+            name = "dismiss",
+            mixinStandardHelpOptions = true,
+            description = "Takes explained orphans off the list. Nothing is booked, and the evidence stays.")
+    int dismiss(
+            @Parameters(paramLabel = "ID", arity = "1..*", description = "As listed; at most 500.") List<Long> ids,
+            @Option(names = "--reason", required = true, description = "What explains them.") String reason) {
+        JsonNode answer = DeskClient.ofEnvironment().post("/orphans/dismiss", Map.of("ids", ids, "reason", reason));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(
+                json
+                        ? answer.toString()
+                        : "  dismissed " + answer.path("dismissed").asInt() + " of " + ids.size());
         out.flush();
         return ExitStatus.DONE;
     }

@@ -87,7 +87,7 @@ final class Review implements Runnable {
         @Option(
                 names = "--resolution",
                 required = true,
-                description = "confirm_succeeded, confirm_nothing_moved, look_up_again or send_again.")
+                description = "confirm_succeeded, confirm_nothing_moved, look_up_again, send_again or dismiss.")
         @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
         String resolution;
 
@@ -110,6 +110,10 @@ final class Review implements Runnable {
         @Nullable
         Long moved;
 
+        @Option(names = "--moved-currency", description = "In which currency it moved, if not the ordered one.")
+        @Nullable
+        String movedCurrency;
+
         @Option(names = "--attempt", description = "The attempt that you saw; without it, the newest.")
         @Nullable
         Long attempt;
@@ -125,6 +129,9 @@ final class Review implements Runnable {
             }
             if (moved != null) {
                 body.put("moved_minor", moved);
+            }
+            if (movedCurrency != null) {
+                body.put("moved_currency", movedCurrency);
             }
             return body;
         }
@@ -246,6 +253,7 @@ final class Review implements Runnable {
                         "unread",
                         "provider_refund_id",
                         "amount_minor",
+                        "currency",
                         "detail"));
         Cells.section(
                 out(),

@@ -4,6 +4,7 @@ import dev.refundfence.app.Waking;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.store.Proposal;
@@ -54,8 +55,10 @@ final class Desk {
                 operator);
         Long movedMinor = moved == null ? null : moved.minor();
         long minor = Math.max(standing.amountMinor(), movedMinor == null ? 0 : movedMinor);
+        // No threshold can be compared with money of another currency.
+        boolean foreign = body.movedCurrency() != null && !body.movedCurrency().equals(standing.currency());
         return told(
-                fourEyes.areNeeded(proposal.resolution(), minor, standing.currency())
+                foreign || fourEyes.areNeeded(proposal.resolution(), minor, standing.currency())
                         ? resolutions.propose(proposal)
                         : resolutions.applyAlone(proposal));
     }
@@ -99,6 +102,15 @@ final class Desk {
                 throw new ProblemException(
                         DeskProblem.PROVIDER_REFUND_ID_TAKEN,
                         "the provider's refund of that id belongs to another refund");
+            case ResolutionAnswer.OtherMoneyMoved(Money moved) ->
+                throw new ProblemException(
+                        DeskProblem.MOVED_MINOR_INVALID,
+                        "the provider says that " + moved + " moved: give moved_minor " + moved.minor()
+                                + " and moved_currency " + moved.currency() + " (--moved, --moved-currency)");
+            case ResolutionAnswer.LookUpFirst lost ->
+                throw new ProblemException(
+                        DeskProblem.DATABASE_CHANGED,
+                        "the database changed servers and may have lost a send: once it is resumed with --new-database, use look_up_again first");
             case OwnResolution own ->
                 throw new ProblemException(DeskProblem.OWN_RESOLUTION, "another person must approve what you proposed");
             case NotFound none ->

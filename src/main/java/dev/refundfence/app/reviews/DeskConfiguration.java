@@ -77,7 +77,10 @@ class DeskConfiguration {
                         .requestMatchers(HttpMethod.POST, "/operator/v1/reviews/**", "/operator/v1/settlements/**")
                         .hasAuthority("reviewer")
                         .requestMatchers(
-                                HttpMethod.POST, "/operator/v1/events/redrive", "/operator/v1/refunds/*/*/unwedge")
+                                HttpMethod.POST,
+                                "/operator/v1/events/redrive",
+                                "/operator/v1/orphans/dismiss",
+                                "/operator/v1/refunds/*/*/unwedge")
                         .hasAnyAuthority("reviewer", "approver")
                         .requestMatchers(HttpMethod.PUT, "/operator/v1/providers/*")
                         .hasAnyAuthority("reviewer", "approver")

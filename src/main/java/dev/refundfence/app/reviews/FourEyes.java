@@ -24,7 +24,7 @@ record FourEyes(Map<String, Long> above) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
             case SEND_AGAIN -> true;
-            case CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED -> minor > above.getOrDefault(currency, 0L);
+            case CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED, DISMISS -> minor > above.getOrDefault(currency, 0L);
         };
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.Money;
 import dev.refundfence.store.Proposal;
 import dev.refundfence.store.Resolution;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ record ResolutionBody(
         @Nullable String evidence,
         @Nullable String reason,
         @Nullable String providerRefundId,
-        @Nullable Long movedMinor) {
+        @Nullable Long movedMinor,
+        @Nullable String movedCurrency) {
 
     /** A reference and a sentence, and no place to pour secrets into; in characters. */
     static final int LONGEST_TEXT = 500;
@@ -26,7 +28,7 @@ record ResolutionBody(
         } catch (IllegalArgumentException unknown) {
             throw StrictJson.invalid(
                     "resolution must be one of confirm_succeeded, confirm_nothing_moved, look_up_again,"
-                            + " send_again");
+                            + " send_again, dismiss");
         }
     }
 
@@ -44,8 +46,9 @@ record ResolutionBody(
     /** What moved; null unless that is what is confirmed. */
     Proposal.@Nullable Moved moved() {
         if (wanted() != Resolution.CONFIRM_SUCCEEDED) {
-            if (providerRefundId != null || movedMinor != null) {
-                throw StrictJson.invalid("provider_refund_id and moved_minor go with confirm_succeeded only");
+            if (providerRefundId != null || movedMinor != null || movedCurrency != null) {
+                throw StrictJson.invalid(
+                        "provider_refund_id, moved_minor and moved_currency go with confirm_succeeded only");
             }
             return null;
         }
@@ -66,7 +69,10 @@ record ResolutionBody(
             throw new ProblemException(
                     DeskProblem.MOVED_MINOR_INVALID, "moved_minor must be more than zero, in minor units");
         }
-        return new Proposal.Moved(providerRefundId, movedMinor);
+        if (movedCurrency != null && (movedMinor == null || !Money.isCurrency(movedCurrency))) {
+            throw StrictJson.invalid("moved_currency must be an upper-case ISO 4217 code, and needs moved_minor");
+        }
+        return new Proposal.Moved(providerRefundId, movedMinor, movedCurrency);
     }
 
     static String text(String field, @Nullable String value) {

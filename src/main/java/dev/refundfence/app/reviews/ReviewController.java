@@ -3,6 +3,7 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
@@ -16,6 +17,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +75,21 @@ class ReviewController {
         int most = DeskPage.limit(limit);
         List<Orphan> items = reviews.orphans(DeskPage.number("cursor", cursor), most);
         return DeskJson.write(DeskPage.of(items, most, last -> "" + last.id()));
+    }
+
+    /** Which orphans are explained, and by what. */
+    record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
+
+    @PostMapping("/orphans/dismiss")
+    String dismiss(HttpServletRequest request, Principal operator) {
+        DismissBody body = Calls.readBody(request, DismissBody.class);
+        List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
+        if (ids.isEmpty() || ids.size() > Reviews.LONGEST_PAGE) {
+            throw StrictJson.invalid("ids must be 1 to " + Reviews.LONGEST_PAGE + " ids of orphans");
+        }
+        int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.text("reason", body.reason()));
+        LOG.info("{} orphans were dismissed by {}", dismissed, operator.getName());
+        return DeskJson.write(Map.of("dismissed", dismissed));
     }
 
     @PostMapping("/reviews/{scope}/{operationKey}/resolutions")

@@ -18,6 +18,11 @@ class SweepConfiguration {
     }
 
     @Bean
+    ReviewSweep reviewSweep(Sweeps sweeps, WorkflowClient client) {
+        return new ReviewSweep(sweeps, client);
+    }
+
+    @Bean
     Schedule sweepSchedule(Sweep sweep) {
         return new Schedule(sweep);
     }

@@ -5,6 +5,7 @@ import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.store.EventAnswer;
 import dev.refundfence.store.Events;
@@ -55,6 +56,12 @@ class WebhookController {
                 throw new ProblemException(CallProblem.SIGNATURE_INVALID, "it is not signed as " + provider + " signs");
             }
             case WebhookMessage.Authentic authentic -> store(door, authentic.event());
+            case WebhookMessage.Disputed(Dispute dispute) -> {
+                if (events.store(door.teller(), dispute)) {
+                    LOG.warn("payment_disputed: {} told of {}", provider, dispute);
+                }
+            }
+            case WebhookMessage.Ignored ignored -> LOG.debug("An event of {} is not about refunds", provider);
         }
         return ResponseEntity.noContent().build();
     }
@@ -62,6 +69,10 @@ class WebhookController {
     private void store(Door door, ProviderEvent event) {
         String provider = door.teller().provider();
         switch (events.store(door.teller(), event)) {
+            // Usual: such an event often comes before the reply that tells the id.
+            case EventAnswer.Unmatched stored
+            when event.onlyNamesItsRefund() ->
+                LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
             case EventAnswer.Unmatched stored ->
                 LOG.warn("{} told of a refund that is none of ours: observation {}", provider, stored.observationId());
             case EventAnswer.Matched stored -> {

@@ -54,6 +54,7 @@ final class SharedStack {
                                         "web-shop",
                                         "review-shop",
                                         "victim",
+                                        "cases",
                                         "thief"))
                         .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")

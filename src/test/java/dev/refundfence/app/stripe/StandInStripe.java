@@ -58,7 +58,11 @@ public final class StandInStripe implements AutoCloseable {
     }
 
     /** {@code status}: zero for none. */
-    private record Answer(int status, String body) {}
+    private record Answer(int status, String body, boolean replayed) {
+        Answer(int status, String body) {
+            this(status, body, false);
+        }
+    }
 
     private record Stored(String form, Answer answer) {}
 
@@ -71,6 +75,7 @@ public final class StandInStripe implements AutoCloseable {
     private final Map<String, Stored> keys = new HashMap<>();
     private final Map<String, Deque<Trouble>> troubles = new HashMap<>();
     private final Map<String, String> firstStatus = new HashMap<>();
+    private final Map<String, String> refusals = new HashMap<>();
     private final Map<String, Integer> hidden = new HashMap<>();
     private final Map<String, Runnable> beforeReply = new HashMap<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
@@ -114,6 +119,11 @@ public final class StandInStripe implements AutoCloseable {
     /** Once, when a refund of that payment was asked for or looked for, and before that is answered. */
     public synchronized void beforeAnswering(String payment, Runnable action) {
         beforeReply.put(payment, action);
+    }
+
+    /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
+    public synchronized void refuses(String payment, String errorFields) {
+        refusals.put(payment, errorFields);
     }
 
     /** As after a day. */
@@ -172,6 +182,7 @@ public final class StandInStripe implements AutoCloseable {
             act(fields.get("payment_intent"));
             if (answer.status() > 0) {
                 byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + answer.replayed());
                 exchange.sendResponseHeaders(answer.status(), bytes.length);
                 exchange.getResponseBody().write(bytes);
             }
@@ -209,7 +220,7 @@ public final class StandInStripe implements AutoCloseable {
             Answer made = make(payment, Long.parseLong(fields.get("amount")), fields);
             Answer told = trouble == Trouble.ERROR_AFTER_THE_REFUND ? error(500, "api_error", "\"param\":\"\"") : made;
             stored = new Stored(form, told);
-            keys.put(key, stored);
+            keys.put(key, new Stored(form, new Answer(told.status(), told.body(), true)));
         }
         return switch (trouble) {
             case REPLY_IS_LOST -> SILENCE;
@@ -220,6 +231,10 @@ public final class StandInStripe implements AutoCloseable {
     }
 
     private Answer make(String payment, long amount, Map<String, String> fields) {
+        String refusal = refusals.remove(payment);
+        if (refusal != null) {
+            return error(400, "invalid_request_error", refusal);
+        }
         long left = payments.get(payment).captured()
                 - moved(payment).stream().mapToLong(Long::longValue).sum();
         if (left == 0) {

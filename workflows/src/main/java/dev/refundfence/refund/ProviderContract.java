@@ -79,6 +79,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
             };
         }
 
+        /** Whether one refusal speaks for every request under its key. Then it is final, whatever its cause. */
+        public boolean storesRefusals() {
+            return this == REPLAYS_EVERY_ANSWER;
+        }
+
         /** Whether a refund that ended as failed stays so, although another request with the same key may still arrive. */
         public boolean leavesFailedAlone() {
             return switch (this) {

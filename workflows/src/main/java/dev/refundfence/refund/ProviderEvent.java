@@ -15,6 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProviderEvent(String id, About about, Function<CallOrder, ProviderOutcome> meaning, Heard heard) {
 
+    /** The meaning of an event that says that a refund changed, and not how. */
+    public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
+
+    /** An event of that meaning: only a look-up can tell more, also of a refund that is booked. */
+    public static ProviderEvent changed(String id, String providerRefundId) {
+        return new ProviderEvent(
+                id, new About(null, providerRefundId), order -> CHANGED, new Heard(CHANGED.why(), null, "{}"));
+    }
+
+    /** Whether it was made by {@link #changed}. */
+    public boolean onlyNamesItsRefund() {
+        return heard.statusWord().equals(CHANGED.why());
+    }
+
     /**
      * Which refund an event speaks of, as far as it says.
      *

@@ -2,6 +2,8 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What one exchange with a provider taught us. An adapter turns every answer, and every silence, into exactly one of these. */
@@ -47,7 +49,31 @@ public sealed interface ProviderOutcome {
     record Failed(String providerRefundId, String code) implements ProviderOutcome {}
 
     /** This very request is definitely refused: it moved nothing and will move nothing. It says nothing about other requests. */
-    record Declined(String code) implements ProviderOutcome {}
+    record Declined(String code) implements ProviderOutcome {
+        private static final String REPLAYED = " (replayed)";
+
+        /**
+         * A refusal whose cause can be fixed. Only the code is stored, so it begins with the reason's word.
+         *
+         * @param reason {@code insufficient_balance} or {@code refused_for_now}
+         * @param replayed whether the provider only repeated its stored answer to an earlier request
+         */
+        public static Declined temporary(ReviewReason reason, String code, boolean replayed) {
+            return new Declined(
+                    (code.startsWith(reason.word()) ? "" : reason.word() + ": ") + code + (replayed ? REPLAYED : ""));
+        }
+
+        /** The reason given to {@link #temporary}; empty for a final refusal. */
+        public Optional<ReviewReason> temporaryReason() {
+            return Stream.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.REFUSED_FOR_NOW)
+                    .filter(reason -> code.startsWith(reason.word()))
+                    .findFirst();
+        }
+
+        boolean replayed() {
+            return code.endsWith(REPLAYED);
+        }
+    }
 
     /** The request surely never reached the provider. {@code retryAfter}: the wait that the provider asked for; null if none. */
     record NotSent(String why, @Nullable Duration retryAfter) implements ProviderOutcome {

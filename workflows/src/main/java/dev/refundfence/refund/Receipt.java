@@ -19,6 +19,18 @@ public record Receipt(Fence fence, NextAction kind, ProviderOutcome outcome, Hea
      * @param statusWord the provider's own word or HTTP status
      * @param amount what the provider says it refunded; null if it does not say
      * @param payload the answer itself, without secrets and personal data, cut to a bounded size
+     * @param providerRefundId the refund that it shows, also if that is not as ordered; null if none
+     * @param bankReference by which the customer's bank finds that refund, such as an ARN; null if it does not say
      */
-    public record Heard(String statusWord, @Nullable Money amount, String payload) {}
+    public record Heard(
+            String statusWord,
+            @Nullable Money amount,
+            String payload,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference) {
+        /** Of an answer that names no refund beyond its outcome. */
+        public Heard(String statusWord, @Nullable Money amount, String payload) {
+            this(statusWord, amount, payload, null, null);
+        }
+    }
 }

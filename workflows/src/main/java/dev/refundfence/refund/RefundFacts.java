@@ -49,13 +49,9 @@ public record RefundFacts(
         return begunSends().anyMatch(Call::isDeclined);
     }
 
-    /**
-     * Whether exactly one begun send can have reached the provider, and that one was refused: then the refusal speaks for the whole
-     * refund.
-     */
-    public boolean onlyTheDeclinedSendIsOpen() {
-        List<Call> open = openSends();
-        return open.size() == 1 && open.getFirst().isDeclined();
+    /** Whether a send reached the provider, and each that can have was refused: then nothing moved and nothing will. */
+    public boolean everySendWasDeclined() {
+        return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
     }
 
     /** How many claims were for look-ups. */

@@ -97,17 +97,40 @@ public final class RefundPolicy {
     private Decision onDeclined(Declined declined) {
         // A refusal speaks for one request. It speaks for the refund if no other request can have arrived, or if an
         // earlier one would have left an answer under the key, which would have come again instead of this refusal.
-        boolean speaksForAll = contract.key().resend() == ProviderContract.Resend.REPLAYS_EVERY_ANSWER
-                ? facts.hasDeclinedSend()
-                : facts.onlyTheDeclinedSendIsOpen();
-        return speaksForAll ? new Fail(declined.code()) : onDeclinedAfterUnknown("declined (" + declined.code() + ")");
+        String words = "declined (" + declined.code() + ")";
+        if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
+            return new Fail(declined.code());
+        }
+        if (!facts.everySendWasDeclined()) {
+            return onDeclinedAfterUnknown(words);
+        }
+        Optional<ReviewReason> temporary = declined.temporaryReason();
+        if (temporary.isEmpty()) {
+            return new Fail(declined.code());
+        }
+        // A person ordered this send, and the provider has not looked at it yet.
+        if (declined.replayed()
+                && facts.asked() == NextAction.SEND
+                && !isUsedUp(contract.patience().pendingFor(), facts.underWaySince())) {
+            return new Reschedule(
+                    NextAction.SEND,
+                    Backoff.asLongAgain(sinceFirstSend()),
+                    Why.because(words + "; sent again until the provider has forgotten its old answer"));
+        }
+        return review(temporary.get(), words + "; nothing moved; resolve with send_again when the cause is fixed");
     }
 
     private Decision onDeclinedAfterUnknown(String heard) {
-        String words = heard + ", but an earlier send may have been carried out";
+        String words = heard + ", but another send may have been carried out";
+        // From the send that is in doubt: a refusal may have come days before it.
+        Optional<Instant> since = facts.openSends().stream()
+                .filter(send -> !send.isDeclined())
+                .findFirst()
+                .map(RefundFacts.Call::begun)
+                .or(facts::underWaySince);
         // The refusal says that this key should not be sent again, so a not-found leads to a person here and never to a
         // resend.
-        if (notFounds.areConfirmed() || isUnknownForTooLong()) {
+        if (notFounds.areConfirmed() || isUsedUp(contract.patience().unknownFor(), since)) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, words);
         }
         Duration wait = switch (facts.asked()) {
@@ -139,7 +162,7 @@ public final class RefundPolicy {
     }
 
     private ReviewReason reasonOfNotSent(NotSent notSent) {
-        if (!facts.openSends().isEmpty()) {
+        if (!facts.openSends().isEmpty() && !facts.everySendWasDeclined()) {
             // That this try did not leave says nothing about an earlier one.
             return ReviewReason.OUTCOME_UNKNOWN;
         }
@@ -149,7 +172,9 @@ public final class RefundPolicy {
     private NextAction sameAction() {
         // A resend that did not leave may be tried again only as long as it may begin at all; a key that has grown too
         // old while the provider was away leaves nothing but to ask.
-        boolean maySend = facts.openSends().isEmpty() || isResendAllowedNow();
+        boolean maySend = facts.openSends().isEmpty()
+                || isResendAllowedNow()
+                || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
         return maySend ? facts.asked() : NextAction.RECONCILE;
     }
 

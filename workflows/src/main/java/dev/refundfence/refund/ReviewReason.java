@@ -20,6 +20,10 @@ public enum ReviewReason {
     PROVIDER_UNREACHABLE,
     /** The payment is disputed, so that no send may begin. */
     PAYMENT_DISPUTED,
+    /** The provider refused every send because the account lacks the money. */
+    INSUFFICIENT_BALANCE,
+    /** The provider refused every send for another cause that a person can fix, such as a key of the wrong account. */
+    REFUSED_FOR_NOW,
     /** The stored request asks for something else than the order: somebody wrote to the database. */
     REQUEST_ALTERED;
 

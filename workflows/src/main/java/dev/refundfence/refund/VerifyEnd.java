@@ -23,7 +23,7 @@ public sealed interface VerifyEnd {
     /** The money of a failure moved all the same: a person books it. What was heard stands in the observations. */
     record Confirmed() implements VerifyEnd {}
 
-    /** The very refund has ended since, as it is booked: the evidence is older, and taken off. */
+    /** The look-up shows the refund as it is booked, and the evidence is older or said nothing else: it is taken off. */
     record Refuted() implements VerifyEnd {}
 
     /** The look-up says nothing of it, so far: the evidence stays unread, and the next look-up is made {@code after}. */

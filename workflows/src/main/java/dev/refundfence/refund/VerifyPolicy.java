@@ -85,6 +85,9 @@ public final class VerifyPolicy {
                 if (hasMovedTwice(closed)) {
                     yield new VerifyEnd.PaidTwice();
                 }
+                if (isStillAsBooked(closed, told)) {
+                    yield new VerifyEnd.Refuted();
+                }
                 Failed bounce = bounce(closed, told);
                 yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyEnd.Bounced(bounce.code());
             }
@@ -97,6 +100,14 @@ public final class VerifyPolicy {
             // No claim verifies a refund in another state, so this answer has no write that it fits.
             case READY, RUNNING, MANUAL_REVIEW, RETURNED, CANCELLED -> unconfirmed(closed, contract, now);
         };
+    }
+
+    /** Whether only "it changed" was told, and the look-up shows the booked success. */
+    private static boolean isStillAsBooked(Closed closed, Told told) {
+        return told.hints().contains(ProviderEvent.CHANGED)
+                && told.heard() instanceof Succeeded still
+                && still.providerRefundId().equals(closed.providerRefundId())
+                && Stream.concat(told.proofs().stream(), told.hints().stream()).noneMatch(Failed.class::isInstance);
     }
 
     /** The failure of the very refund that is booked; null if none is proven. */

@@ -37,6 +37,7 @@ final class OperatorView {
     // Whoever started the run knew neither payment nor amount, so that its search attributes are still to tell them.
     private final boolean startedByName;
     private String title;
+    private boolean cancelRefused;
     private String provider = "";
     private String asked = "nothing yet in this run";
     private String heard = "nothing yet in this run";
@@ -66,6 +67,15 @@ final class OperatorView {
                     RefundSearchAttributes.AMOUNT_MINOR.valueSet(order.amountMinor()));
         }
         know(refund.status());
+    }
+
+    void cancelRefused() {
+        cancelRefused = true;
+        rest(next);
+    }
+
+    boolean wasCancelRefused() {
+        return cancelRefused;
     }
 
     void refused(RefundResult result) {
@@ -144,7 +154,7 @@ final class OperatorView {
 
     /** For the run that continues this one: Temporal carries search attributes over by itself, but neither memo nor summary. */
     Map<String, Object> memo() {
-        return RefundStarts.memo(title, line());
+        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line() : line());
     }
 
     private void know(RefundView known) {
@@ -158,7 +168,7 @@ final class OperatorView {
     private void show() {
         Workflow.setCurrentDetails(String.join(
                 "\n",
-                title,
+                cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
                 "",
                 "**" + now.state() + "**, attempt " + now.attempt() + (provider.isEmpty() ? "" : ", " + provider),
                 "",

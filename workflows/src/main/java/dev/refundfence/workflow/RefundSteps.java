@@ -55,6 +55,10 @@ final class RefundSteps {
         return step("cancel " + RefundOrders.words(stored)).cancel(stored);
     }
 
+    void replaceRun() {
+        step("cancel refused: go on in a new run").replaceRun();
+    }
+
     /** Asks away from the gate: a claim that finds a call due is refused there and changes nothing. */
     ClaimAnswer claim(ClaimActivity.ClaimRequest request) {
         return Workflow.newActivityStub(

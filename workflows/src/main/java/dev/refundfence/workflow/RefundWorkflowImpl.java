@@ -27,6 +27,7 @@ import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
+import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Promise;
@@ -82,6 +83,17 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     @Override
     public RefundResult run(RefundOrder order) {
+        // Temporal's cancel carries no signature, so it must not stop a refund.
+        CancellationScope.current().getCancellationRequest().thenApply(reason -> {
+            view.cancelRefused();
+            return reason;
+        });
+        CompletablePromise<RefundResult> result = Workflow.newPromise();
+        Workflow.newDetachedCancellationScope(() -> result.complete(runToEnd())).run();
+        return result.get();
+    }
+
+    private RefundResult runToEnd() {
         acceptance.complete(judge(own));
         // Another order under this key may be the one that is stored, and its update may still be on its way to say so.
         Workflow.await(() -> stored != null || Workflow.isEveryHandlerFinished());
@@ -325,6 +337,10 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         while (call.hasLate() || !Workflow.isEveryHandlerFinished()) {
             call.takeLate().forEach(this::store);
             Workflow.await(Workflow::isEveryHandlerFinished);
+        }
+        if (view.wasCancelRefused()) {
+            // The SDK would close this run as "Canceled", whatever it returns.
+            steps.replaceRun();
         }
     }
 

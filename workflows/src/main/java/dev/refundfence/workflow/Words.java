@@ -85,7 +85,7 @@ final class Words {
                     case VerifyEnd.Bounced b -> "returned: " + b.code();
                     case VerifyEnd.Confirmed c -> "the money moved after all: a person books it";
                     case VerifyEnd.Unconfirmed u -> "not confirmed, look again in " + time(u.after());
-                    case VerifyEnd.Refuted r -> "it has ended since: older news";
+                    case VerifyEnd.Refuted r -> "it is as booked";
                     case VerifyEnd.PaidTwice p -> "a second success was told: a person is asked";
                     case VerifyEnd.GivenUp g -> "never confirmed: a person is told";
                 });

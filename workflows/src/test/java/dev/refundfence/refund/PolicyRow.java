@@ -55,20 +55,40 @@ enum PolicyRow {
             """),
     DECLINED(
             "Declined",
-            "to a send, and it speaks for all of them: no other is open, or refusals are stored under the key",
+            "to a send, and it speaks for all of them: every other was refused too, or refusals are stored under the key",
             "fail",
             """
             the only send                     | send 0 declined                       | declined | usual | 1   | fail card_closed
             the send before never left        | send 0 not_sent, send 5 declined      | declined | usual | 6   | fail card_closed
             heard by one who died undecided   | send 0 declined, look-up 60 not_found | declined | usual | 61  | fail card_closed
+            both sends were refused           | send 0 declined, send 400 declined    | declined | usual | 401 | fail card_closed
+            a stored refusal is final         | send 0 declined                       | no_money | every | 1   | fail insufficient_balance: low
             refusals are stored under the key | send 0 unknown, send 400 declined     | declined | every | 401 | fail card_closed
+            """),
+    DECLINED_NO_MONEY(
+            "Declined", "every send was refused, for lack of money in the account", "review insufficient_balance", """
+            the only send        | send 0 declined                                           | no_money | usual | 1      | review insufficient_balance
+            after a look-up      | send 0 declined, send 400 declined, look-up 500 not_found | replayed | usual | 501    | review insufficient_balance
+            replayed for ever    | send 0 declined, send 604799 declined                     | replayed | usual | 604800 | review insufficient_balance
+            """),
+    DECLINED_FOR_NOW(
+            "Declined", "every send was refused, for another cause that can be fixed", "review refused_for_now", """
+            the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
+            """),
+    DECLINED_REPLAYED(
+            "Declined",
+            "either of these, and the provider only repeated its stored answer; within `pending-for`",
+            "reschedule send",
+            """
+            an hour at most | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 3600.0s
             """),
     DECLINED_AFTER_UNKNOWN(
             "Declined",
-            "an earlier send may have been carried out; also when a later look-up tells nothing",
+            "another send may have been carried out; also when a later look-up tells nothing",
             "reschedule reconcile",
             """
             after an unknown send              | send 0 unknown, send 400 declined                        | declined  | usual | 401         | reschedule reconcile 60.0s
+            a send after a refusal is unheard  | send 0 declined, send 90000 unknown                      | no_money  | usual | 90001       | reschedule reconcile 60.0s
             after a send of which nobody told  | send 0 -, send 400 declined                              | declined  | usual | 401         | reschedule reconcile 60.0s
             by a look-up: no refusal of a send | send 0 unknown, look-up 61 declined                      | declined  | every | 62          | reschedule reconcile 1.0s
             one not-found                      | send 0 unknown, send 400 declined, look-up 461 not_found | declined  | usual | 461         | reschedule reconcile 300.0s
@@ -97,6 +117,7 @@ enum PolicyRow {
             never hurried                      | send 0 not_sent                                                                                                                                           | wait -5   | usual | 1           | reschedule send 1.0s not-sent
             a microsecond of budget left       | send 0 not_sent                                                                                                                                           | not_sent  | usual | 7199.999999 | reschedule send 1.0s not-sent
             a send open, the outage only began | send 0 unknown, look-up 7100 not_sent                                                                                                                     | not_sent  | usual | 7201        | reschedule reconcile 1.0s not-sent
+            all were refused, the key is old   | send 0 declined, send 90000 not_sent | not_sent | usual | 90001 | reschedule send 1.0s not-sent
             a resend is tried again            | send 0 unknown, send 400 not_sent                                                                                                                         | not_sent  | usual | 401         | reschedule send 1.0s not-sent
             """),
     NOT_SENT_RESEND_OVER("NotSent", "a resend that may not begin any more", "reschedule reconcile", """

@@ -41,6 +41,10 @@ class RefundPolicyPropertyTest {
                     .toList();
         }
 
+        boolean allRefused() {
+            return openSends().stream().allMatch(call -> "declined".equals(call.heard()));
+        }
+
         Instant lastSend() {
             return facts.calls().stream()
                     .filter(call -> call.kind() == SEND && call.calledAt() != null)
@@ -56,7 +60,9 @@ class RefundPolicyPropertyTest {
             if (tried.decision() instanceof Reschedule next
                     && next.next() == SEND
                     && !tried.openSends().isEmpty()) {
-                assertThat(promisedAndYoung(tried)).isTrue();
+                boolean nothingMoved =
+                        tried.allRefused() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_ANSWER;
+                assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
                 // A resend that was allowed before and did not leave is tried again, if the write finds that it did
                 // not.
                 boolean didNotLeave = tried.outcome() instanceof NotSent
@@ -142,7 +148,7 @@ class RefundPolicyPropertyTest {
     private static boolean refusalStays(Case tried) {
         List<Call> open = tried.openSends();
         boolean refused = open.stream().anyMatch(call -> "declined".equals(call.heard()));
-        return refused && (open.size() == 1 || tried.contract().key().resend() == Resend.REPLAYS_EVERY_ANSWER);
+        return refused && (tried.allRefused() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_ANSWER);
     }
 
     private static void forEachHistory(Consumer<Case> check) {

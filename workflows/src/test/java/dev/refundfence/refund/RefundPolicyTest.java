@@ -89,6 +89,9 @@ class RefundPolicyTest {
             case "succeeded" -> new Succeeded("re_1");
             case "pending" -> new Pending("re_1", "processing");
             case "failed" -> new Failed("re_1", "account_closed");
+            case "no_money" -> Declined.temporary(ReviewReason.INSUFFICIENT_BALANCE, "low", false);
+            case "replayed" -> Declined.temporary(ReviewReason.INSUFFICIENT_BALANCE, "low", true);
+            case "for_now" -> Declined.temporary(ReviewReason.REFUSED_FOR_NOW, "wrong_account", false);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
             case "altered" -> new NotSent("request_altered");

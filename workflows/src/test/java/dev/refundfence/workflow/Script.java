@@ -74,6 +74,11 @@ final class Script implements RefundActivities {
         return RefundOrders.storedKey(order) == null ? answer("accept", order, AcceptAnswer.class) : recall(order);
     }
 
+    @Override
+    public void replaceRun() {
+        answer("replaceRun", "", Object.class);
+    }
+
     private AcceptAnswer recall(RefundOrder order) {
         synchronized (this) {
             if (!answers.containsKey("recall")) {

@@ -118,7 +118,8 @@ final class LedgerBody {
 
     private Heard heardAs(String without) {
         String status = word("status").isEmpty() ? without : word("status");
-        return new Heard(ProviderWords.cut(status), refunded(), payload());
+        return new Heard(
+                ProviderWords.cut(status), refunded(), payload(), word("tx_id").isEmpty() ? null : word("tx_id"), null);
     }
 
     private @Nullable Money refunded() {

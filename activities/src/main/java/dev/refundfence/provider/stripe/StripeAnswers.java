@@ -9,7 +9,6 @@ import dev.refundfence.provider.WireAnswer.Unanswered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
@@ -25,22 +24,13 @@ import java.util.Set;
  * reason. So they are {@code Declined}, and the contract does not let a refusal speak for other sends: after a lost reply the rules look
  * the refund up first. On the only send there was, they are what they say.
  *
- * <p><b>A missing payment</b> is no refusal: Stripe says the same where the key belongs to another account or mode, and one wrong key
+ * <p><b>A missing payment</b> is a temporary refusal: Stripe says the same where the key belongs to another account or mode, and one wrong key
  * would end every refund as failed.
  *
  * <p><b>A 5xx</b> is stored under the key and comes again with every resend, whatever became of the refund; so it is {@code Unknown} and
  * looked up.
  */
 final class StripeAnswers {
-
-    // About the payment and the amount, and final for this request. Every other code is looked up and not guessed.
-    private static final Set<String> REFUSED = Set.of(
-            "charge_already_refunded",
-            "charge_disputed",
-            "refund_disputed_payment",
-            "charge_not_refundable",
-            "amount_too_large",
-            "amount_too_small");
 
     // The types that its documentation names, today's and those of older versions.
     private static final Set<String> ERRORS = Set.of(
@@ -84,7 +74,7 @@ final class StripeAnswers {
     }
 
     private ProviderOutcome outcome(Answered heard, StripeBody body) {
-        String code = body.word("error", "code");
+        String code = StripeRefusals.ownCode(body);
         return switch (heard.status()) {
             case 200, 201 -> {
                 StripeEntry refund = body.entry();
@@ -96,7 +86,15 @@ final class StripeAnswers {
                 isStripes(body) && (code.isEmpty() || code.equals("rate_limit"))
                         ? new NotSent("rate_limited", heard.retryAfter())
                         : unexplained(heard, code);
-            case 400, 402 -> isRefusal(body, code) ? new Declined(refusal(code)) : unexplained(heard, code);
+            case 400, 402, 404 -> {
+                // Older versions of the API tell a rate limit with 400.
+                if (isStripes(body) && code.equals("rate_limit")) {
+                    yield new NotSent("rate_limited", heard.retryAfter());
+                }
+                yield StripeRefusals.of(heard, body)
+                        .filter(refusal -> asked == NextAction.SEND)
+                        .orElse(unexplained(heard, code));
+            }
             default -> unexplained(heard, code);
         };
     }
@@ -106,22 +104,12 @@ final class StripeAnswers {
         return ERRORS.contains(body.word("error", "type"));
     }
 
-    private boolean isRefusal(StripeBody body, String code) {
-        // "More than is left of the payment" comes without a code: what it names is the amount.
-        boolean isAboutAmount = code.isEmpty() && body.word("error", "param").equals("amount");
-        return asked == NextAction.SEND
-                && body.word("error", "type").equals("invalid_request_error")
-                && (REFUSED.contains(code) || isAboutAmount);
-    }
-
-    private static String refusal(String code) {
-        return code.isEmpty() ? "amount_refused" : code;
-    }
-
     private ProviderOutcome ofEntry(StripeEntry refund) {
         String difference = refund.differenceFrom(order);
         if (!difference.isEmpty()) {
-            return new Mismatch(difference);
+            return new Mismatch(
+                    difference + " (" + refund.id() + (refund.amount() == null ? "" : ", " + refund.amount()) + ", "
+                            + ProviderWords.cut(refund.status()) + ")");
         }
         return switch (refund.status()) {
             case "succeeded" -> new Succeeded(refund.id());

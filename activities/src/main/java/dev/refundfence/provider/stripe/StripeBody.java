@@ -43,7 +43,8 @@ final class StripeBody {
             "metadata");
     private static final List<String> KEPT_OF_METADATA =
             List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
-    private static final List<String> KEPT_OF_ERROR = List.of("type", "code", "param", "request_log_url");
+    private static final List<String> KEPT_OF_ERROR =
+            List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
     /** A refund's id becomes part of addresses. At most as wide as its column: one that was cut would be another refund's. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
@@ -124,7 +125,7 @@ final class StripeBody {
     }
 
     // Where an account has it so, the object itself stands in the place of its id.
-    private String named(String field) {
+    String named(String field) {
         return word(field).isEmpty() ? word(field, "id") : word(field);
     }
 
@@ -146,7 +147,14 @@ final class StripeBody {
     Heard heard(String withoutStatus) {
         StripeEntry refund = entry();
         String status = refund == null || refund.status().isEmpty() ? withoutStatus : refund.status();
-        return new Heard(ProviderWords.cut(status), refund == null ? null : refund.amount(), payload());
+        return refund == null
+                ? new Heard(status, null, payload())
+                : new Heard(ProviderWords.cut(status), refund.amount(), payload(), refund.id(), bankReference());
+    }
+
+    private @Nullable String bankReference() {
+        String reference = word("destination_details", word("destination_details", "type"), "reference");
+        return reference.matches("[ -~]{1,255}") ? reference : null;
     }
 
     private String payload() {

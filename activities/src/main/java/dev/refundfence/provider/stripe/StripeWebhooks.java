@@ -3,13 +3,8 @@ package dev.refundfence.provider.stripe;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderEvent.About;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +72,7 @@ public final class StripeWebhooks implements WebhookReader {
             return new Forged("signed in the future");
         }
         return secrets.stream().anyMatch(secret -> isSignedWith(secret, header, text))
-                ? new Authentic(event(text))
+                ? StripeEvents.read(text)
                 : new Forged("signature or time is wrong");
     }
 
@@ -87,20 +82,5 @@ public final class StripeWebhooks implements WebhookReader {
         } catch (SignatureVerificationException wrong) {
             return false;
         }
-    }
-
-    private static ProviderEvent event(String text) {
-        StripeBody event = StripeBody.of(text);
-        String id = event.word("id").isEmpty() ? Sha256.hex(text) : event.word("id");
-        StripeBody told = event.ofEvent();
-        StripeEntry refund = told.entry();
-        return refund == null
-                ? new ProviderEvent(
-                        id, About.NOBODY, order -> new Unknown("unreadable_event"), event.heard("unreadable_event"))
-                : new ProviderEvent(
-                        id,
-                        new About(refund.providerKey(), refund.id()),
-                        order -> StripeAnswers.toEvent(order, refund),
-                        told.heard("no_status"));
     }
 }

@@ -89,12 +89,11 @@ class StripeAnswersTest {
     @ParameterizedTest
     @CsvSource({
         "400, idempotency_error, ''",
-        "400, invalid_request_error, balance_insufficient",
-        "400, invalid_request_error, parameter_unknown",
-        "400, invalid_request_error, a_word_of_tomorrow",
-        "400, invalid_request_error, ''",
-        "402, card_error, expired_card",
-        "404, invalid_request_error, resource_missing",
+        "400, invalid_request_error, idempotency_key_in_use",
+        "400, invalid_request_error, lock_timeout",
+        "402, card_error, processing_error",
+        "400, api_error, ''",
+        "404, a_proxy, resource_missing",
         "409, idempotency_error, idempotency_key_in_use",
         "409, invalid_request_error, lock_timeout",
         "429, invalid_request_error, lock_timeout",
@@ -161,5 +160,25 @@ class StripeAnswersTest {
         assertThat(refused.heard().payload())
                 .contains("charge_disputed", "req_1")
                 .doesNotContain("private");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400, message_code, insufficient_balance_for_refund, insufficient_balance_for_refund",
+        "400, message, Insufficient funds in your Stripe balance, insufficient_balance",
+        "402, code, balance_insufficient, insufficient_balance: balance_insufficient",
+        "400, message, It has passed its 90-day refund window., refund_window_expired",
+        "400, message, pi_1 does not have a successful charge to refund., refused_for_now: payment_not_completed",
+        "404, code, resource_missing, refused_for_now: resource_missing",
+        "400, code, parameter_unknown, refused_for_now: parameter_unknown",
+        "400, code, a_new_code, a_new_code",
+        "400, message_code, a_new_code, a_new_code",
+        "400, message, A new sentence., refused_without_code"
+    })
+    void a_refusal_keeps_stripes_own_code_or_is_named_after_its_message(
+            int status, String field, String value, String code) {
+        String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
+        assertThat(sent(status, body)).isEqualTo(new Declined(code));
+        assertThat(lookedUp(status, body)).isInstanceOf(Unknown.class);
     }
 }

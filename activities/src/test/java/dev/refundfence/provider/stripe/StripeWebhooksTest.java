@@ -10,6 +10,7 @@ import com.stripe.net.Webhook;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which messages are Stripe's, and what they say of our refund. */
@@ -98,8 +100,6 @@ class StripeWebhooksTest {
 
         assertThat(event(body("charge.refunded", charge)).about().providerRefundId())
                 .isEqualTo("re_1");
-        assertThat(event(body("charge.refunded", "{\"object\":\"charge\"}")).about())
-                .isEqualTo(ProviderEvent.About.NOBODY);
     }
 
     @Test
@@ -126,5 +126,30 @@ class StripeWebhooksTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new StripeWebhooks(List.of(OLD, "hidden")))
                 .withMessageNotContaining("hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "charge.refunded",
+                "charge.succeeded",
+                "application_fee.refund.updated",
+                "v1.payout.paid",
+                "v2.core.event_destination.ping"
+            })
+    void an_event_that_shows_no_refund_of_a_payment_is_ignored(String type) {
+        assertThat(StripeEvents.read(body(type, "{\"id\":\"x_1\"}"))).isEqualTo(new WebhookMessage.Ignored());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"needs_response,false", "lost,false", "a_new_status,false", "won,true", "warning_needs_response,"})
+    void a_dispute_names_both_ids_of_its_payment_and_an_inquiry_is_ignored(String status, Boolean won) {
+        String dispute =
+                "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"payment_intent\":\"pi_1\",\"status\":\"" + status + "\"}";
+        assertThat(StripeEvents.read(body("charge.dispute.updated", dispute)))
+                .isEqualTo(
+                        won == null
+                                ? new WebhookMessage.Ignored()
+                                : new WebhookMessage.Disputed(new Dispute("dp_1", List.of("pi_1", "ch_1"), won)));
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -58,6 +59,22 @@ public final class OrderSigner {
     /** The signature that cancels this refund. */
     public String cancel(RefundKey refund) {
         return sign("cancel", refund.scope().value(), refund.operationKey().value());
+    }
+
+    /** The order as it may cross Temporal: signed, with reason and metadata encrypted. */
+    RefundOrder protect(RefundOrder order, RefundRequest request) {
+        RefundOrder signed = order.signed(refund(request));
+        return signed.hasText() ? TextCipher.encrypt(signed, textKey(signed)) : signed;
+    }
+
+    /** The order with its reason and metadata; empty unless they were encrypted for this order with this secret. */
+    public Optional<RefundOrder> decrypt(RefundOrder order) {
+        return TextCipher.decrypt(order, textKey(order));
+    }
+
+    // One key for each order, so that no text can be moved to another.
+    private byte[] textKey(RefundOrder order) {
+        return HexFormat.of().parseHex(sign("text", String.valueOf(order.signature())));
     }
 
     // No field of a well-formed order holds a line feed, and no signed HTTP request begins with this first line.

@@ -29,6 +29,10 @@ public interface RefundActivities {
     @ActivityMethod(name = "cancel")
     CancelAnswer cancel(RefundOrder stored);
 
+    /** Terminates the calling run with {@link RefundStarts#CANCEL_REFUSED}, and starts the refund's next one. */
+    @ActivityMethod(name = "replaceRun")
+    void replaceRun();
+
     /** Orders the refund at the provider, if the fence still holds and this claim has not called yet. */
     @ActivityMethod(name = "send")
     CallReport send(Fence fence);

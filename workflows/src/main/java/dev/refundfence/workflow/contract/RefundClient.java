@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundClient {
 
+    private static final System.Logger LOG = System.getLogger(RefundClient.class.getName());
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Duration BETWEEN_RUNS = Duration.ofSeconds(1);
@@ -58,7 +59,7 @@ public final class RefundClient {
         this(client, new OrderSigner(secret), PATIENCE);
     }
 
-    /** Signs nothing. It can look, wait and pass on signed orders; unsigned ones need {@code refunds.allow-unsigned-orders}. */
+    /** Signs nothing, and leaves reason and metadata out. It can look, wait and pass on signed orders; unsigned ones need {@code refunds.allow-unsigned-orders}. */
     public RefundClient(WorkflowClient client) {
         this(client, null, PATIENCE);
     }
@@ -90,7 +91,7 @@ public final class RefundClient {
         return switch (RefundOrders.parse(order)) {
             case RefundOrders.Refused r -> new Acceptance.Refused(r.code(), r.message());
             case RefundOrders.Parsed p ->
-                freshAnswer(signer == null ? order : order.signed(signer.refund(p.request())), p.request());
+                freshAnswer(signer == null ? withoutText(order) : signer.protect(order, p.request()), p.request());
         };
     }
 
@@ -156,6 +157,17 @@ public final class RefundClient {
             case CancelResult.SIGNATURE_INVALID -> new Cancellation.SignatureInvalid();
             default -> throw tooOld(result.answer(), key);
         };
+    }
+
+    private static RefundOrder withoutText(RefundOrder order) {
+        if (!order.hasText()) {
+            return order;
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "reason and metadata of refund {0} are left out: give RefundClient a secret to encrypt them with",
+                order.operationKey());
+        return order.withText(null, null, order.encryptedText());
     }
 
     private Acceptance freshAnswer(RefundOrder order, RefundRequest request) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An order service's request, as it crosses Temporal: plain fields, not yet judged. Acceptance judges them and answers with a typed
- * refusal, so that a malformed order is an answer and never a failed workflow. No field may hold personal data: an order can be read
+ * refusal, so that a malformed order is an answer and never a failed workflow. Only reason and metadata are hidden: an order can be read
  * in the Temporal UI.
  *
  * @param scope the caller; {@code a-z 0-9 -}, at most 64 characters
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param priority 1 (first) to 5 (last), for people who look at it; it changes no order at the provider, where callers take turns; null means 3
  * @param metadata the caller's labels; null means none
  * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
+ * @param encryptedText reason and metadata on their way through Temporal; {@link RefundClient} sets it; else null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundOrder(
@@ -29,7 +30,8 @@ public record RefundOrder(
         @Nullable String reason,
         @Nullable Integer priority,
         @Nullable Map<String, String> metadata,
-        @Nullable String signature) {
+        @Nullable String signature,
+        @Nullable String encryptedText) {
 
     /** Not signed yet. */
     public RefundOrder(
@@ -41,13 +43,41 @@ public record RefundOrder(
             @Nullable String reason,
             @Nullable Integer priority,
             @Nullable Map<String, String> metadata) {
-        this(scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, null);
+        this(scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, null, null);
     }
 
     /** The same with that signature; null for none. */
     public RefundOrder signed(@Nullable String signature) {
         return new RefundOrder(
-                scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, signature);
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                priority,
+                metadata,
+                signature,
+                encryptedText);
+    }
+
+    RefundOrder withText(
+            @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
+        return new RefundOrder(
+                scope,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                priority,
+                metadata,
+                signature,
+                encryptedText);
+    }
+
+    boolean hasText() {
+        return reason != null || (metadata != null && !metadata.isEmpty());
     }
 
     /** An order with nothing but its meaning. */

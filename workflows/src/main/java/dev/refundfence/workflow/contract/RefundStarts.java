@@ -8,12 +8,17 @@ import io.temporal.client.BatchRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** How a refund's workflow is started, whoever starts it: the order service, the intake, the sweep. */
 public final class RefundStarts {
+
+    /** What Temporal's UI shows after its own cancel request. */
+    public static final String CANCEL_REFUSED =
+            "Cancel refused: cancelling a workflow does not stop its refund. ./refunds cancel KEY does, until it is sent.";
 
     // The memo's entries can be read while no worker runs, unlike current details.
     private static final String MEMO_REFUND = "refund";
@@ -62,6 +67,15 @@ public final class RefundStarts {
      * @return whether there was no run and one was started
      */
     public static boolean startOrWake(WorkflowClient client, RefundRequest request) {
+        boolean started = startIfMissing(client, request);
+        if (!started) {
+            wake(client, request);
+        }
+        return started;
+    }
+
+    /** Returns whether the refund had no open run and got one. An open run's history does not grow by this. */
+    public static boolean startIfMissing(WorkflowClient client, RefundRequest request) {
         WorkflowOptions options = WorkflowOptions.newBuilder(options(request))
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
                 .build();
@@ -70,7 +84,6 @@ public final class RefundStarts {
                     client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundOrders.of(request));
             return true;
         } catch (WorkflowExecutionAlreadyStarted runs) {
-            wake(client, request);
             return false;
         }
     }
@@ -78,6 +91,20 @@ public final class RefundStarts {
     /** Tells the run that there is, or one that it starts, that evidence about the refund was stored. */
     public static void tellEvidence(WorkflowClient client, RefundRequest request) {
         signal(client, request, RefundWorkflow::evidence);
+    }
+
+    /** Terminates that run and starts another for its refund. If the second half fails, the sweep starts one where there is work. */
+    public static void replaceCancelled(WorkflowClient client, String workflowId, String runId) {
+        client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                        .setWorkflowId(workflowId)
+                        .setRunId(runId)
+                        .build())
+                .terminate(CANCEL_REFUSED);
+        RefundKey key = WorkflowIds.keyOf(workflowId);
+        RefundOrder stored =
+                RefundOrder.stored(key.scope().value(), key.operationKey().value());
+        var unused =
+                WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }
 
     private static void signal(WorkflowClient client, RefundRequest request, Consumer<RefundWorkflow> signal) {

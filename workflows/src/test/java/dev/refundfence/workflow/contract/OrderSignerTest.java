@@ -8,6 +8,8 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OrderSignerTest {
@@ -25,5 +27,21 @@ class OrderSignerTest {
                         key.scope(), "p-1", new PaymentRequest.At("stripe", "acct", "pi_1"), amount)))
                 .isEqualTo("77a0e7026008f82ba0354ac802849fa985fc705edf4edaeb4ca0578146263902");
         assertThat(signer.cancel(key)).isEqualTo("2f4a86ee37a6fad9ea9bbff60564af66886e29be49060aadc7cefce8e441a4ab");
+    }
+
+    @Test
+    void text_is_read_only_with_its_secret_on_its_own_order_and_undamaged() {
+        OrderSigner own = new OrderSigner("a".repeat(32));
+        RefundOrder order =
+                new RefundOrder("shop", "r-1", "pay-1", 100, "EUR", "for Miller", null, Map.of("name", "Miller"));
+        RefundOrder sent = own.protect(order, ((RefundOrders.Parsed) RefundOrders.parse(order)).request());
+
+        assertThat(sent.toString()).doesNotContain("Miller");
+        assertThat(own.decrypt(sent)).contains(order.signed(sent.signature()));
+        assertThat(new OrderSigner("b".repeat(32)).decrypt(sent)).isEmpty();
+        assertThat(own.decrypt(sent.signed("of another order"))).isEmpty();
+        for (String damaged : List.of("", "?", "AAAA" + sent.encryptedText())) {
+            assertThat(own.decrypt(sent.withText(null, null, damaged))).isEmpty();
+        }
     }
 }

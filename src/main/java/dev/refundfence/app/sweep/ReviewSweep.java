@@ -1,0 +1,30 @@
+package dev.refundfence.app.sweep;
+
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.DatabaseFailedException;
+import dev.refundfence.store.Sweeps;
+import dev.refundfence.workflow.contract.RefundStarts;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowServiceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Starts a run for each refund in review that has none, as after a termination: operators find reviews by their runs. */
+record ReviewSweep(Sweeps sweeps, WorkflowClient client) {
+    private static final Logger LOG = LoggerFactory.getLogger(ReviewSweep.class);
+    private static final int PAGE = 100;
+
+    @Scheduled(fixedDelayString = "${refunds.sweep-after:30s}", initialDelayString = "${refunds.sweep-after:30s}")
+    void pass() {
+        try {
+            for (RefundRequest review : sweeps.inReview(PAGE)) {
+                if (RefundStarts.startIfMissing(client, review)) {
+                    LOG.info("refund {} is in review and had no run; it has one again", review.key());
+                }
+            }
+        } catch (DatabaseFailedException | WorkflowServiceException e) {
+            LOG.warn("the runs of reviews could not be checked, a later pass will: {}", e.getMessage());
+        }
+    }
+}

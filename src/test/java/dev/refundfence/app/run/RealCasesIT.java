@@ -1,0 +1,222 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators;
+import dev.refundfence.store.Payment;
+import dev.refundfence.workflow.contract.Cancellation;
+import dev.refundfence.workflow.contract.FailureTypes;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundStarts;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.client.RestClient;
+import tools.jackson.databind.JsonNode;
+
+/** What shops and operators have reported, against a running stack. */
+@Tag("service")
+@Tag("shared-stack")
+class RealCasesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final String SCOPE = "cases";
+    private static final String NO_MONEY = "\"message_code\":\"insufficient_balance_for_refund\"";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+
+    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+
+    @Test
+    void refund_without_balance_waits_for_two_people_and_is_sent_until_stripe_forgets_its_refusal() {
+        STRIPE.refuses("pi_poor", NO_MONEY);
+        refund("poor", "eur", "manual_review");
+        assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
+
+        STRIPE.beforeAnswering("pi_poor", STRIPE::forgetsKeys);
+        resolve("poor", "send_again", "", "send 15.00 EUR");
+
+        SHOP.awaitsState("poor", "succeeded");
+        assertThat(SHOP.attempts("poor")).containsExactly("send declined", "send declined", "send succeeded");
+        assertThat(STRIPE.moved("pi_poor")).containsExactly(1500L);
+    }
+
+    @Test
+    void thin_event_has_a_booked_refund_looked_up_and_a_snapshot_brings_its_bank_reference() {
+        refund("thin", "eur", "succeeded");
+        tell(STRIPE.event("evt_arn", "refund.updated", "pi_thin")
+                .replace(
+                        "\"status\"",
+                        "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"7401\"}},\"status\""));
+        String thin = "{\"id\":\"evt_thin\",\"type\":\"v1.refund.updated\",\"related_object\":{\"id\":\""
+                + caller.get("/v1/refunds/thin").text("provider_refund_id") + "\"}}";
+
+        tell(thin);
+        SHOP.awaits(
+                "the end of the look-up",
+                "thin",
+                () -> caller.get("/v1/refunds/thin/history").body().toString().contains("refuted"));
+        STRIPE.becomes("pi_thin", "failed");
+        tell(thin.replace("evt_thin", "evt_thin_2"));
+
+        SHOP.awaitsState("thin", "returned");
+        assertThat(caller.get("/v1/refunds/thin").text("bank_reference")).isEqualTo("7401");
+    }
+
+    @Test
+    void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
+        refund("rupees", "inr", "manual_review");
+        String id = caller.get("/v1/refunds/rupees/history")
+                .body()
+                .at("/observations/0/provider_refund_id")
+                .asString();
+        assertThat(caller.get("/v1/refunds/rupees").text("pending_reason")).contains(id, "15.00 INR");
+        String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":1500";
+
+        assertThatThrownBy(() -> resolve("rupees", "confirm_succeeded", moved, "book 15.00 EUR"))
+                .hasMessageContaining("15.00 INR moved");
+        resolve("rupees", "confirm_succeeded", moved + ",\"moved_currency\":\"INR\"", "book 15.00 INR");
+
+        assertThat(caller.get("/v1/refunds/rupees").text("moved_currency")).isEqualTo("INR");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws TimeoutException {
+        assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        STRIPE.refuses("pi_button", NO_MONEY);
+        refund("button", "eur", "manual_review");
+        run("button").terminate("a mistake");
+        SHOP.awaits("a new run", "button", () -> run("button").describe().getCloseTime() == null);
+        WorkflowExecution cancelled = run("button").describe().getExecution();
+
+        run("button").cancel();
+
+        SHOP.awaits(
+                "the refusal",
+                "button",
+                () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
+        assertThat(SHOP.refunds().cancel(SCOPE, "button")).isEqualTo(new Cancellation.AlreadyBegun("manual_review"));
+        assertThat(run("button").describe().getExecution()).isEqualTo(cancelled);
+        resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
+        assertThat(SHOP.refunds().await(SCOPE, "button", Duration.ofMinutes(1)).state())
+                .isEqualTo("failed");
+        assertThat(SHOP.temporal
+                        .fetchHistory(cancelled.getWorkflowId(), cancelled.getRunId())
+                        .getLastEvent()
+                        .getWorkflowExecutionTerminatedEventAttributes()
+                        .getReason())
+                .isEqualTo(RefundStarts.CANCEL_REFUSED);
+    }
+
+    @Test
+    void callers_text_is_stored_and_stands_in_no_history() {
+        takes("text", "eur");
+        SHOP.refunds()
+                .request(new RefundOrder(
+                        SCOPE, "by-client", "text", 100, "EUR", "for Miller", null, Map.of("name", "Miller")));
+        caller.post(
+                "/v1/refunds",
+                "by-http",
+                OrdersCaller.refundBody("text", 100, "EUR")
+                        .replace("}", ",\"reason\":\"for Miller\",\"metadata\":{\"name\":\"Miller\"}}"));
+
+        for (String key : List.of("by-client", "by-http")) {
+            SHOP.awaitsState(key, "succeeded");
+            assertThat(SHOP.temporal
+                            .fetchHistory("refund/cases/" + key)
+                            .getHistory()
+                            .toString())
+                    .contains("paymentId")
+                    .doesNotContain("Miller");
+        }
+        assertThat(owner().sql(
+                                "SELECT operation_key FROM refund_jobs WHERE reason = 'for Miller' AND metadata LIKE '%Miller%'")
+                        .query(String.class)
+                        .list())
+                .containsExactlyInAnyOrder("by-client", "by-http");
+    }
+
+    @Test
+    void run_whose_row_has_become_another_refund_fails_instead_of_answering_for_it() {
+        STRIPE.refuses("pi_before", NO_MONEY);
+        refund("before", "eur", "manual_review");
+        owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
+                .update();
+        resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
+        WorkflowStub stale = SHOP.temporal.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                .setWorkflowExecution(run("before").describe().getExecution())
+                .build());
+
+        stale.signal("wake");
+
+        assertThatThrownBy(() -> stale.getResult(1, TimeUnit.MINUTES, RefundResult.class))
+                .rootCause()
+                .hasMessageContaining(FailureTypes.WRONG_DATABASE);
+    }
+
+    private static void takes(String payment, String currencyAtStripe) {
+        STRIPE.takes("pi_" + payment, 3000, currencyAtStripe);
+        SHOP.registers(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
+    }
+
+    private static void refund(String key, String currencyAtStripe, String until) {
+        takes(key, currencyAtStripe);
+        SHOP.refunds().request(RefundOrder.of(SCOPE, key, key, 1500, "EUR"));
+        SHOP.awaitsState(key, until);
+    }
+
+    private static void resolve(String key, String resolution, String moreFields, String effect) {
+        JsonNode proposal = post(
+                STACK.operators().first(),
+                "/reviews/cases/" + key + "/resolutions",
+                "{\"resolution\":\"" + resolution + "\",\"attempt\":1,\"evidence\":\"ticket\",\"reason\":\"seen\""
+                        + moreFields + "}");
+        post(
+                STACK.operators().second(),
+                "/resolutions/" + proposal.path("id") + "/approve",
+                "{\"effect\":\"" + effect + "\"}");
+    }
+
+    private static JsonNode post(StackOperators.Operator operator, String path, String body) {
+        return RestClient.create(STACK.applicationUrl())
+                .post()
+                .uri("/operator/v1" + path)
+                .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body)
+                .retrieve()
+                .body(JsonNode.class);
+    }
+
+    private static void tell(String event) {
+        assertThat(StripeAccount.tells(STACK.applicationUrl(), event)).isEqualTo(204);
+    }
+
+    private static WorkflowStub run(String key) {
+        return SHOP.temporal.newUntypedWorkflowStub("refund/cases/" + key);
+    }
+
+    private static JdbcClient owner() {
+        return JdbcClient.create(Invariants.asOwner(STACK.applicationSchema()));
+    }
+}
