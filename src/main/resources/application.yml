@@ -85,13 +85,6 @@ logging:
     # After a refused start it only reports, with a page of stack trace, that closing what never stood failed as well.
     org.springframework.boot.SpringApplication: error
     dev.refundfence: info
-
-refunds:
-  providers:
-    ledger:
-      type: ledger
-      base-url: http://127.0.0.1:8090
-      account: default
 ---
 spring.config.activate.on-profile: dev
 springdoc.swagger-ui.enabled: true

@@ -5,6 +5,7 @@ import static dev.refundfence.app.RefundsProperties.read;
 import static dev.refundfence.app.RefundsProperties.require;
 
 import dev.refundfence.refund.ProviderContract;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ final class ProviderChecks {
 
     /** Adds each fault, with its key and the fix. {@code key}: where the settings stand. */
     static void check(List<String> faults, String key, RefundsProperties.Provider provider, Duration lease) {
+        if (!provider.enabled()) {
+            return;
+        }
         Optional<Adapter> adapter = Adapter.of(provider.type());
         require(faults, adapter.isPresent(), key + ".type must be " + Adapter.words());
         adapter.ifPresent(known -> new ProviderChecks(faults, key, provider, lease).check(known));
@@ -33,6 +37,11 @@ final class ProviderChecks {
 
     private void check(Adapter adapter) {
         adapter.check(faults, key, provider);
+        URI url = provider.baseUrl();
+        require(
+                faults,
+                url == null || (url.getHost() != null && url.toString().matches("(?i)https?://.*")),
+                key + ".base-url must be like https://host or http://host:port");
         if (!provider.webhookSecrets().isEmpty()) {
             read(faults, key + ".webhook-secrets", () -> adapter.webhooks(provider.webhookSecrets()));
         }

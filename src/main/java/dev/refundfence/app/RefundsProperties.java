@@ -1,5 +1,6 @@
 package dev.refundfence.app;
 
+import java.util.LinkedHashMap;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
@@ -47,6 +48,12 @@ public record RefundsProperties(
         @DefaultValue List<Operator> operators,
         @DefaultValue Review review,
         @DefaultValue Events events) {
+
+/** Gives each provider the defaults that follow from its name. */
+public RefundsProperties {
+providers = new LinkedHashMap<>(providers);
+providers.replaceAll((name, provider) -> provider.named(name));
+}
 
     /**
      * Where the tables are.
@@ -106,7 +113,7 @@ public record RefundsProperties(
     /**
      * One provider.
      *
-     * @param type which adapter: {@code ledger} or {@code stripe}
+     * @param type which adapter: {@code ledger} or {@code stripe}; empty: the provider's name
      * @param enabled whether this process calls it
      * @param baseUrl where it answers; null: where its service is for everybody
      * @param account the merchant account, mode and region that the payments were taken with
@@ -121,7 +128,7 @@ public record RefundsProperties(
      * @param contract what an agreement changes in the provider's contract
      */
     public record Provider(
-            String type,
+            @DefaultValue("") String type,
             @DefaultValue("true") boolean enabled,
             @Nullable URI baseUrl,
             @DefaultValue(NO_ACCOUNT) String account,
@@ -137,6 +144,12 @@ public record RefundsProperties(
 
         /** For a provider that has no accounts. */
         static final String NO_ACCOUNT = "default";
+
+private Provider named(String name) {
+String adapter = type.isEmpty() ? name : type;
+boolean isLocalLedger = baseUrl == null && name.equals("ledger") && adapter.equals("ledger");
+return new Provider(adapter, enabled, isLocalLedger ? URI.create("http://127.0.0.1:8090") : baseUrl, account, client, secret, apiKey, paymentIdPrefix, webhookSecrets, connectTimeout, readTimeout, callsPerSecond, contract);
+}
 
         /** Refuses an id without the prefix with an {@link IllegalArgumentException}. */
         void requirePrefix(String providerPaymentId) {
@@ -253,7 +266,7 @@ public record RefundsProperties(
         require(
                 faults,
                 !providers.isEmpty(),
-                "refunds.providers is empty: name at least one, for example refunds.providers.ledger.type=ledger");
+                "refunds.providers is empty: set up at least one, as its page in docs/providers says");
         providers.forEach(
                 (name, provider) -> ProviderChecks.check(faults, "refunds.providers." + name, provider, lease));
         OperatorChecks.check(faults, operators);

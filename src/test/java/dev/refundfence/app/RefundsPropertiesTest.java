@@ -1,5 +1,10 @@
 package dev.refundfence.app;
 
+import java.util.regex.Pattern;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.webhook.Webhook;
@@ -28,8 +33,7 @@ class RefundsPropertiesTest {
     private static final Map<String, String> WORKING = Map.of(
             "refunds.db.url", "jdbc:mysql://h:3306/refunds",
             "refunds.db.user", "app",
-            "refunds.providers.ledger.type", "ledger",
-            "refunds.providers.ledger.base-url", "http://127.0.0.1:8090",
+            
             "refunds.providers.ledger.secret", "s".repeat(32));
 
     @Test
@@ -56,6 +60,7 @@ class RefundsPropertiesTest {
                 "refunds.sweep-every|0s",
                 "refunds.sweep-after|-1s",
                 "refunds.providers.ledger.type|paypal",
+"refunds.providers.ledger.base-url|ledger:8090",
                 "refunds.providers.ledger.client|Not A Scope",
                 "refunds.providers.ledger.secret|too short",
                 "refunds.providers.ledger.webhook-secrets|too short",
@@ -151,23 +156,26 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void stripe_works_with_nothing_but_the_variables_of_its_page() {
-        Map<String, Object> variables = Map.of(
-                "REFUNDS_PROVIDERS_STRIPE_TYPE", "stripe",
-                "REFUNDS_PROVIDERS_STRIPE_ACCOUNT", "acct_1/test",
-                "REFUNDS_PROVIDERS_STRIPE_API_KEY", "rk_test_hidden",
-                "REFUNDS_PROVIDERS_STRIPE_WEBHOOK_SECRETS_0", "whsec_" + "a".repeat(32));
-        RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
-                        new SystemEnvironmentPropertySource("systemEnvironment", variables),
-                        new MapPropertySource("rest", new HashMap<>(WORKING)))))
-                .bind("refunds", RefundsProperties.class)
-                .get();
+    void provider_that_is_switched_off_is_not_checked() {
+assertThat(faults(Map.of(STRIPE + "enabled", "false", STRIPE + "api-key", "revoked"))).isEmpty();
+}
+
+@Test
+void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
+Map<String, Object> variables = new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
+Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
+.matcher(Files.readString(Home.folder().resolve("docs/providers/stripe.md"))).results()
+.forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
+RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
+new SystemEnvironmentPropertySource("systemEnvironment", variables),
+new YamlPropertySourceLoader().load("defaults", new ClassPathResource("application.yml")).getFirst())))
+.bind("refunds", RefundsProperties.class).get();
 
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
         ProviderGateway stripe =
                 new ProvidersConfiguration().providers(properties).get("stripe");
-        assertThat(stripe.account()).isEqualTo("acct_1/test");
+        assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
         assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
     }
 
