@@ -84,6 +84,8 @@ logging:
     root: warn
     # After a refused start it only reports, with a page of stack trace, that closing what never stood failed as well.
     org.springframework.boot.SpringApplication: error
+    # It repeats why a start failed.
+    org.springframework.boot.web.server.servlet.context: error
     dev.refundfence: info
 ---
 spring.config.activate.on-profile: dev

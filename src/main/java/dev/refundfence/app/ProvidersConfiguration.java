@@ -16,9 +16,6 @@ class ProvidersConfiguration {
 
     @Bean
     Providers providers(RefundsProperties properties) {
-        if (!properties.faults().isEmpty()) {
-            throw StartRefusedException.wrongConfiguration(properties.faults());
-        }
         Map<String, ProviderGateway> gateways = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled()) {

@@ -3,6 +3,7 @@ package dev.refundfence.app;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
+import org.springframework.boot.context.properties.bind.BindException;
 
 /** Start-up was refused for reasons that a person can mend. Carries the exit status and what to say. */
 public class StartRefusedException extends RuntimeException implements ExitCodeGenerator {
@@ -24,6 +25,11 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     public static StartRefusedException wrongConfiguration(List<String> faults) {
         return new StartRefusedException(
                 WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", faults), null);
+    }
+
+    /** One of Spring's own settings has a value of the wrong type. */
+    public static StartRefusedException wrongType(BindException wrong) {
+        return wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget())));
     }
 
     /**

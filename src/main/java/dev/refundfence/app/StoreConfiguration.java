@@ -50,9 +50,6 @@ class StoreConfiguration {
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {
-        if (!properties.faults().isEmpty()) {
-            throw StartRefusedException.wrongConfiguration(properties.faults());
-        }
         return DatabaseStart.open(properties.db());
     }
 

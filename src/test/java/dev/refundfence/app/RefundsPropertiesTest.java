@@ -1,5 +1,6 @@
 package dev.refundfence.app;
 
+import dev.refundfence.workflow.contract.CallLimits;
 import java.util.regex.Pattern;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -258,15 +259,17 @@ new YamlPropertySourceLoader().load("defaults", new ClassPathResource("applicati
     }
 
     private static List<String> faults(Map<String, String> changes) {
-        return bind(changes).faults();
+        return SettingsCheck.faults(binder(changes));
     }
 
     private static RefundsProperties bind(Map<String, String> changes) {
+return binder(changes).bind("refunds", RefundsProperties.class).get();
+}
+
+private static Binder binder(Map<String, String> changes) {
         Map<String, String> settings = new HashMap<>(WORKING);
         settings.putAll(changes);
-        return new Binder(new MapConfigurationPropertySource(settings))
-                .bind("refunds", RefundsProperties.class)
-                .get();
+        return new Binder(new MapConfigurationPropertySource(settings));
     }
 
     @Test
@@ -285,4 +288,19 @@ new YamlPropertySourceLoader().load("defaults", new ClassPathResource("applicati
                 .map(fault -> fault.substring(0, fault.indexOf(' ')))
                 .containsExactlyInAnyOrder(shop + "limits.EURO", shop + "limits.USD");
     }
+
+@ParameterizedTest
+@CsvSource({"refunds.lease, (REFUNDS_LEASE) must be a duration", "refunds.allow-unsigned-orders, true or false",
+"refunds.providers.ledger.calls-per-second, a number", "refunds.providers.ledger.base-url, https://", "refunds.providers.ledger.contract.polling, a duration",
+"refunds.providers.ledger.webhook-secrets[1], without gaps", "refunds.review.four-eyes-above.eur, a whole number", "refunds.clients.shop, a group", "server.port, a whole number"})
+void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
+assertThat(faults(Map.of(key, "very soon", "refunds.sweep-after", "later", "refunds.sweep-every", "0s")))
+.hasSize(3)
+.anySatisfy(fault -> assertThat(fault).startsWith(key.replace("[1]", "")).contains(fix).doesNotContain("soon"));
+}
+
+@Test
+void documentation_names_the_longest_lease() {
+assertThat(Home.folder().resolve("docs/configuration.md")).content().contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
+}
 }

@@ -47,7 +47,11 @@ public final class DetachedStack {
             boolean alive = owner.isAlive();
             Optional<StackState> state = StackState.running(folder);
             List<String> lines = Folders.lines(log);
-            lines.stream().skip(told).filter(line -> !line.startsWith("  ")).forEach(progress::say);
+            // Without the addresses, which our caller prints.
+            lines.stream()
+                    .skip(told)
+                    .filter(line -> !line.matches(" {2}[a-z].*"))
+                    .forEach(progress::say);
             told = lines.size();
             if (state.isPresent()) {
                 AtExit.remove(stop);

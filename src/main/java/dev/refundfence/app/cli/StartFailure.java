@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.StartRefusedException;
 import java.util.Optional;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.web.server.PortInUseException;
 
 /**
@@ -18,6 +19,9 @@ record StartFailure(int status, String message) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof StartRefusedException refused) {
                 return Optional.of(new StartFailure(refused.getExitCode(), "" + refused.getMessage()));
+            }
+            if (cause instanceof BindException wrong) {
+                return within(StartRefusedException.wrongType(wrong));
             }
             if (cause instanceof PortInUseException busy) {
                 return Optional.of(new StartFailure(ExitStatus.WRONG, busy(busy.getPort())));
