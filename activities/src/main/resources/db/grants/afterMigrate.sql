@@ -1,20 +1,20 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
-GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, excess_minor, disputed) ON `${schema}`.payments TO '${applicationUser}'@'%';
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, excess_minor, disputed) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, swept_at, first_sent_at, sent_request,
-    provider_refund_id, pending_reason, review_reason, failure_code, updated_at, closed_at) ON `${schema}`.refund_jobs TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT ON `${schema}`.provider_observations TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT ON `${schema}`.observation_matches TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT ON `${schema}`.provider_switch_changes TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO '${applicationUser}'@'%';
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO '${applicationUser}'@'%';
-GRANT SELECT ON `${schema}`.flyway_schema_history TO '${applicationUser}'@'%';
+    provider_refund_id, pending_reason, review_reason, failure_code, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
+GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO ${accounts};
+GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.provider_switch_changes TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
+GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
+GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};

@@ -1,5 +1,7 @@
 package dev.refundfence.app;
 
+import java.sql.SQLException;
+import java.util.List;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
 import dev.refundfence.services.SchemaAccess;
@@ -40,18 +42,9 @@ public final class DatabaseStart {
             }
             checks.run().forEach(LOG::warn);
             return pool;
-        } catch (DatabaseRefusedException e) {
-            close(pool);
-            throw StartRefusedException.serviceMissing(
-                    "The database at " + db.where() + " cannot be used: " + e.getMessage(), e);
         } catch (RuntimeException e) {
-            close(pool);
-            throw StartRefusedException.serviceMissing(
-                    "The database does not answer at " + db.where() + " as it must: "
-                            + rootOf(e).getMessage()
-                            + "\nStart it (./refunds up does), or set REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD."
-                            + " A new user gets its rights from ./refunds migrate.",
-                    e);
+close(pool);
+throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }
     }
 
@@ -61,18 +54,33 @@ public final class DatabaseStart {
      * @throws StartRefusedException if the database does not answer or a migration fails
      */
     public static void migrate(SchemaAccess access) {
-        try {
-            Schema.migrate(
-                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
-        } catch (RuntimeException e) {
-            throw StartRefusedException.serviceMissing(
-                    "The database at " + Db.where(access.url()) + " does not answer or cannot be migrated: "
-                            + rootOf(e).getMessage()
-                            + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD."
-                            + " For missing rights or a duplicate entry see docs/security.md.",
-                    e);
-        }
-    }
+requireUrl(access.url());
+try {
+Schema.migrate(new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user(), hosts(access));
+} catch (RuntimeException e) {
+throw DatabaseAdvice.MIGRATION.refusal(access.url(), e);
+}
+}
+
+private static List<String> hosts(SchemaAccess access) {
+String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
+if (!given.isBlank()) {
+return List.of(given.strip().split(" *, *"));
+}
+try {
+return List.of(Schema.hostOf(new DatabaseLogin(access.url(), access.user(), access.password())));
+} catch (SQLException noLogin) {
+// Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
+LOG.debug("granting to {}@% after error {}", access.user(), noLogin.getErrorCode());
+return List.of("%");
+}
+}
+
+private static void requireUrl(String url) {
+if (!Db.isUrl(url)) {
+throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
+}
+}
 
     private static DatabaseLogin login(@Nullable String url, @Nullable String user, String password) {
         return new DatabaseLogin(
@@ -87,11 +95,5 @@ public final class DatabaseStart {
         }
     }
 
-    private static Throwable rootOf(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
-    }
+    
 }

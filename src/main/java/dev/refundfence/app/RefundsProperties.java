@@ -69,7 +69,13 @@ providers.replaceAll((name, provider) -> provider.named(name));
             @DefaultValue("") String password,
             @DefaultValue("") String migrationPassword) {
 
-        /** The address for messages and logs: without user and settings, which may hold a password. */
+        static final String URL_RULE = "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too)";
+
+static boolean isUrl(@Nullable String url) {
+return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
+}
+
+/** The address for messages and logs: without user and settings, which may hold a password. */
         String where() {
             return where(url);
         }
@@ -243,8 +249,7 @@ return new Provider(adapter, enabled, isLocalLedger ? URI.create("http://127.0.0
         List<String> faults = new ArrayList<>();
         require(
                 faults,
-                db.url() != null,
-                "refunds.db.url (REFUNDS_DB_URL) is not set: give a jdbc:mysql://host:port/schema address");
+                Db.isUrl(db.url()), Db.URL_RULE);
         require(
                 faults,
                 db.user() != null,

@@ -55,6 +55,8 @@ class RefundsPropertiesTest {
             delimiter = '|',
             value = {
                 "refunds.lease|0s",
+"refunds.db.url|mysql://h/refunds",
+"refunds.db.url|jdbc:mysql://h:3306",
                 "refunds.db.migration-password|any",
                 "refunds.lease|45s",
                 "refunds.lease|9s",

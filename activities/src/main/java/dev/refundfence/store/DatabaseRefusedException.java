@@ -8,6 +8,6 @@ public final class DatabaseRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DatabaseRefusedException(List<String> faults) {
-        super("the database cannot be used:\n  - " + String.join("\n  - ", faults));
+        super("it needs these changes:\n  - " + String.join("\n  - ", faults));
     }
 }

@@ -1,10 +1,16 @@
 package dev.refundfence.store;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -28,11 +34,19 @@ public final class Schema {
      *     tables are not protected
      */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser) {
+        migrate(migrating, applicationUser, List.of("%"));
+    }
+
+    /** The same for a user whose accounts have these {@code hosts}, as in {@code 'user'@'host'}. */
+    public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
         List<String> locations = new ArrayList<>(List.of(MIGRATIONS));
         FluentConfiguration flyway = flyway(migrating);
         if (applicationUser != null && !applicationUser.equals(migrating.user())) {
             locations.add(GRANTS);
-            flyway.placeholders(Map.of("applicationUser", applicationUser, "schema", name(migrating.url())));
+            String accounts = hosts.stream()
+                    .map(host -> quoted(applicationUser) + "@" + quoted(host))
+                    .collect(Collectors.joining(", "));
+            flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
         Flyway migrations = flyway.locations(locations.toArray(String[]::new)).load();
         try {
@@ -45,6 +59,22 @@ public final class Schema {
                 migrations.repair();
             }
             throw failed;
+        }
+    }
+
+    private static String quoted(String name) {
+        return "`" + name.replace("`", "``") + "`";
+    }
+
+    /** The host of the account that this login gets from this machine. The migration user may not list accounts. */
+    public static String hostOf(DatabaseLogin login) throws SQLException {
+        // Without the schema, which a new user may not open yet.
+        String server = login.url().replaceFirst("(//[^/]*/)[^?]*", "$1");
+        try (Connection connection = DriverManager.getConnection(server, login.user(), login.password());
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT SUBSTRING_INDEX(CURRENT_USER(), '@', -1)")) {
+            row.next();
+            return row.getString(1);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.refundfence.services;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
@@ -110,5 +112,10 @@ public final class DatabaseServer implements AutoCloseable {
     private static final class SharedEmbedded {
         static final DatabaseServer STARTED = EmbeddedDatabase.start(
                 Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-mariadb")));
+    }
+
+    /** A connection as the administrator, for tests that lock the server or change its accounts. */
+    public Connection connectAsAdministrator() throws SQLException {
+        return address.connect();
     }
 }

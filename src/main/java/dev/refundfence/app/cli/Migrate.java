@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
                 "Makes or updates the tables and grants the application's user its rights. May be run again at any time.",
         footer = {
             "Needs REFUNDS_DB_URL, REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and",
-            "REFUNDS_DB_MIGRATION_PASSWORD."
+            "REFUNDS_DB_MIGRATION_PASSWORD. For a user of a fixed host also REFUNDS_DB_USER_HOSTS, or",
+            "REFUNDS_DB_PASSWORD to have the host found."
         })
 final class Migrate implements Callable<Integer> {
 
@@ -24,7 +25,7 @@ final class Migrate implements Callable<Integer> {
                 required("REFUNDS_DB_MIGRATION_USER"),
                 System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", ""),
                 required("REFUNDS_DB_USER"),
-                ""));
+                System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", "")));
         System.out.println("the tables are up to date");
         return ExitStatus.DONE;
     }
