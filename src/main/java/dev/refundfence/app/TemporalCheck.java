@@ -6,19 +6,24 @@ import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
+import io.temporal.api.workflowservice.v1.CountWorkflowExecutionsRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.common.SearchAttributeKey;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.net.ConnectException;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Whether the Temporal server answers, has the namespace, and knows our search attributes; adds those that it lacks. */
 @Component
@@ -35,6 +40,9 @@ class TemporalCheck {
         this.stubs = stubs;
         this.operator = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                 .setChannel(stubs.getRawChannel())
+                // The raw channel carries no API key.
+                .setGrpcMetadataProviders(stubs.getOptions().getGrpcMetadataProviders())
+                .setHeaders(stubs.getOptions().getHeaders())
                 .validateAndBuildWithDefaults());
         this.namespace = namespace;
     }
@@ -48,13 +56,37 @@ class TemporalCheck {
         try {
             describeNamespace();
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceMissing(
-                    "Temporal does not answer at " + address() + " for namespace '" + namespace + "': "
-                            + e.getStatus().getCode()
-                            + "\nStart it (./refunds up does), or set TEMPORAL_ADDRESS and TEMPORAL_NAMESPACE.",
-                    e);
+            throw StartRefusedException.serviceMissing(where() + " cannot be used: " + cause(e) + "\n" + fix(e), e);
         }
-        return holdsRates();
+        try {
+            addMissingSearchAttributes();
+            return true;
+        } catch (StatusRuntimeException refused) {
+            // ALREADY_EXISTS: another instance added them just now.
+            return refused.getStatus().getCode() == Status.Code.ALREADY_EXISTS || checkBySearching(refused);
+        }
+    }
+
+    private String where() {
+        return "Namespace '" + namespace + "' of Temporal at " + address();
+    }
+
+    private static String cause(StatusRuntimeException e) {
+        return e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause().getMessage() + ")");
+    }
+
+    private String fix(StatusRuntimeException e) {
+        return switch (e.getStatus().getCode()) {
+            case NOT_FOUND ->
+                "Correct TEMPORAL_NAMESPACE, or run: temporal operator namespace create --namespace " + namespace;
+            case UNAUTHENTICATED, PERMISSION_DENIED ->
+                "Set TEMPORAL_API_KEY or TEMPORAL_TLS_* to credentials that may write to TEMPORAL_NAMESPACE.";
+            default ->
+                e.getCause() instanceof ConnectException
+                        ? "It does not answer. Start it (./refunds up does), or correct TEMPORAL_ADDRESS."
+                        : "Check that TEMPORAL_ADDRESS is host:port of its gRPC service, and that TEMPORAL_TLS and"
+                                + " TEMPORAL_TLS_* match the server.";
+        };
     }
 
     /** Answers if the namespace can be reached within a few seconds, else throws what gRPC says. */
@@ -93,14 +125,18 @@ class TemporalCheck {
         }
     }
 
-    private boolean holdsRates() {
+    /** Temporal Cloud and the default authorizer refuse OperatorService to workers. Answers as {@link #refuseIfUnfit} does. */
+    private boolean checkBySearching(StatusRuntimeException refused) {
+        String commands;
         try {
-            addMissingSearchAttributes();
-            return true;
+            commands = RefundSearchAttributes.ALL.stream()
+                    .filter(key -> !isSearchable(key))
+                    .map(key -> "\n    temporal operator search-attribute create --namespace " + namespace + " --name "
+                            + key.getName() + " --type " + type(key.getValueType()))
+                    .collect(Collectors.joining());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                // Temporal's in-memory test server takes search attributes and cannot list them; who starts it adds
-                // ours.
+                // Temporal's in-memory test server cannot search; whoever starts it adds our attributes.
                 LOG.warn(
                         "Temporal at {} is the one inside a JVM: its search attributes are not checked, and it holds"
                                 + " no rates, so that each instance makes as many calls a second as a provider's budget"
@@ -108,24 +144,62 @@ class TemporalCheck {
                         address());
                 return false;
             }
+            LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", cause(e), wanted());
+            return true;
+        }
+        if (!commands.isEmpty()) {
             throw StartRefusedException.serviceMissing(
-                    "Temporal at " + address() + " does not let us see or add search attributes ("
-                            + e.getStatus().getCode() + ").\nLet an administrator add these to namespace '" + namespace
-                            + "': " + wanted(),
-                    e);
+                    where() + " lacks search attributes, and we cannot add them: " + cause(refused)
+                            + "\nLet an administrator add them (on Temporal Cloud in the namespace's settings):"
+                            + commands,
+                    refused);
+        }
+        return true;
+    }
+
+    /** A query that names an unknown attribute is invalid. */
+    private boolean isSearchable(SearchAttributeKey<?> key) {
+        String value = key.getValueType() == IndexedValueType.INDEXED_VALUE_TYPE_INT ? "-1" : "'none'";
+        try {
+            var unused = stubs.blockingStub()
+                    .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .countWorkflowExecutions(CountWorkflowExecutionsRequest.newBuilder()
+                            .setNamespace(namespace)
+                            .setQuery(key.getName() + " = " + value)
+                            .build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
+                return false;
+            }
+            throw e;
         }
     }
 
+    private static String type(IndexedValueType type) {
+        return StringUtils.capitalize(
+                type.name().replace("INDEXED_VALUE_TYPE_", "").toLowerCase(Locale.ROOT));
+    }
+
+    /** @throws StartRefusedException if one is there with another type */
     Map<String, IndexedValueType> missing() {
         Map<String, IndexedValueType> missing = wanted();
-        missing.keySet()
-                .removeAll(operator.blockingStub()
-                        .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                        .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
-                                .setNamespace(namespace)
-                                .build())
-                        .getCustomAttributesMap()
-                        .keySet());
+        operator.blockingStub()
+                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .build())
+                .getCustomAttributesMap()
+                .forEach((name, found) -> {
+                    IndexedValueType needed = missing.remove(name);
+                    if (needed != null && needed != found) {
+                        throw StartRefusedException.serviceMissing(
+                                where() + " has the search attribute " + name + " as " + type(found)
+                                        + ".\nRemove it and create it as " + type(needed)
+                                        + ", or use another namespace.",
+                                null);
+                    }
+                });
         return missing;
     }
 

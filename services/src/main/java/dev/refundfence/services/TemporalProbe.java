@@ -12,6 +12,7 @@ import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -80,7 +81,9 @@ final class TemporalProbe {
                                     IndexedValueType.valueOf("INDEXED_VALUE_TYPE_" + type.toUpperCase(Locale.ROOT)))
                             .build());
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+            // Where we may not add any, the application checks that they are there.
+            if (!Set.of(Status.Code.ALREADY_EXISTS, Status.Code.PERMISSION_DENIED, Status.Code.UNIMPLEMENTED)
+                    .contains(e.getStatus().getCode())) {
                 throw new ServiceMissingException(
                         "Temporal at " + address + " does not take the search attribute " + name + ": " + e.getStatus()
                                 + ". Let somebody who may run: temporal operator search-attribute create --name " + name
