@@ -2,12 +2,13 @@ package dev.refundfence.app;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import javax.sql.DataSource;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/** Shows as {@code database}: whether refunds can be accepted and moved at all. */
+/** Shows as {@code database}: whether it answers. An instance that can only read stays ready. */
 @Component("database")
 class DatabaseHealth implements HealthIndicator {
 
@@ -15,8 +16,8 @@ class DatabaseHealth implements HealthIndicator {
 
     private final DataSource dataSource;
 
-    DatabaseHealth(DataSource dataSource) {
-        this.dataSource = dataSource;
+    DatabaseHealth(RequestPools pools) {
+        this.dataSource = pools.reads();
     }
 
     @Override
@@ -28,7 +29,9 @@ class DatabaseHealth implements HealthIndicator {
                             .build()
                     : missing("the connection is not valid");
         } catch (SQLException e) {
-            return missing(e.toString());
+            // The pool gives no cause if all its connections are in use; leaving the load to others would spread it.
+            boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
+            return isBusy ? Health.up().withDetail("busy", true).build() : missing(e.toString());
         }
     }
 

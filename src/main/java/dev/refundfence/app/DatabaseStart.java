@@ -48,7 +48,16 @@ throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }
     }
 
-    /**
+    static RequestPools openForRequests(Db db, Transactions transactions) {
+DatabaseLogin login = login(db.url(), db.user(), db.password());
+try {
+return new RequestPools(transactions, login, db.requestTimeout());
+} catch (RuntimeException e) {
+throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+}
+}
+
+/**
      * Brings the tables to this version and grants the application's user its rights. Never called in the process that serves.
      *
      * @throws StartRefusedException if the database does not answer or a migration fails

@@ -1,6 +1,5 @@
 package dev.refundfence.app;
 
-import java.util.LinkedHashMap;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
@@ -10,6 +9,7 @@ import dev.refundfence.workflow.contract.CallLimits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,11 +49,11 @@ public record RefundsProperties(
         @DefaultValue Review review,
         @DefaultValue Events events) {
 
-/** Gives each provider the defaults that follow from its name. */
-public RefundsProperties {
-providers = new LinkedHashMap<>(providers);
-providers.replaceAll((name, provider) -> provider.named(name));
-}
+    /** Gives each provider the defaults that follow from its name. */
+    public RefundsProperties {
+        providers = new LinkedHashMap<>(providers);
+        providers.replaceAll((name, provider) -> provider.named(name));
+    }
 
     /**
      * Where the tables are.
@@ -62,20 +62,23 @@ providers.replaceAll((name, provider) -> provider.named(name));
      * @param user the application's user, who cannot change what is append-only
      * @param password its password
      * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
+     * @param requestTimeout how soon an HTTP request that waits for the database is answered 503
      */
     public record Db(
             @Nullable String url,
             @Nullable String user,
             @DefaultValue("") String password,
-            @DefaultValue("") String migrationPassword) {
+            @DefaultValue("") String migrationPassword,
+            @DefaultValue("2s") Duration requestTimeout) {
 
-        static final String URL_RULE = "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too)";
+        static final String URL_RULE =
+                "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too)";
 
-static boolean isUrl(@Nullable String url) {
-return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
-}
+        static boolean isUrl(@Nullable String url) {
+            return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
+        }
 
-/** The address for messages and logs: without user and settings, which may hold a password. */
+        /** The address for messages and logs: without user and settings, which may hold a password. */
         String where() {
             return where(url);
         }
@@ -151,11 +154,24 @@ return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
         /** For a provider that has no accounts. */
         static final String NO_ACCOUNT = "default";
 
-private Provider named(String name) {
-String adapter = type.isEmpty() ? name : type;
-boolean isLocalLedger = baseUrl == null && name.equals("ledger") && adapter.equals("ledger");
-return new Provider(adapter, enabled, isLocalLedger ? URI.create("http://127.0.0.1:8090") : baseUrl, account, client, secret, apiKey, paymentIdPrefix, webhookSecrets, connectTimeout, readTimeout, callsPerSecond, contract);
-}
+        private Provider named(String name) {
+            String adapter = type.isEmpty() ? name : type;
+            boolean isLocalLedger = baseUrl == null && name.equals("ledger") && adapter.equals("ledger");
+            return new Provider(
+                    adapter,
+                    enabled,
+                    isLocalLedger ? URI.create("http://127.0.0.1:8090") : baseUrl,
+                    account,
+                    client,
+                    secret,
+                    apiKey,
+                    paymentIdPrefix,
+                    webhookSecrets,
+                    connectTimeout,
+                    readTimeout,
+                    callsPerSecond,
+                    contract);
+        }
 
         /** Refuses an id without the prefix with an {@link IllegalArgumentException}. */
         void requirePrefix(String providerPaymentId) {
@@ -247,18 +263,7 @@ return new Provider(adapter, enabled, isLocalLedger ? URI.create("http://127.0.0
     /** What is wrong with this configuration, each line with the key and the fix; empty if nothing is. */
     public List<String> faults() {
         List<String> faults = new ArrayList<>();
-        require(
-                faults,
-                Db.isUrl(db.url()), Db.URL_RULE);
-        require(
-                faults,
-                db.user() != null,
-                "refunds.db.user (REFUNDS_DB_USER) is not set: give the application's database user");
-        require(
-                faults,
-                db.migrationPassword().isEmpty(),
-                "refunds.db.migration-password (REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
-                        + " run the command migrate with it, then serve without it");
+        check(faults, db);
         require(faults, positive(lease), "refunds.lease must be longer than zero, for example 30s");
         require(
                 faults,
@@ -297,6 +302,23 @@ return new Provider(adapter, enabled, isLocalLedger ? URI.create("http://127.0.0
                     () -> WebhookSecret.of(events.webhook().secret()));
         }
         return List.copyOf(faults);
+    }
+
+    private static void check(List<String> faults, Db db) {
+        require(faults, Db.isUrl(db.url()), Db.URL_RULE);
+        require(
+                faults,
+                db.user() != null,
+                "refunds.db.user (REFUNDS_DB_USER) is not set: give the application's database user");
+        require(
+                faults,
+                db.migrationPassword().isEmpty(),
+                "refunds.db.migration-password (REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
+                        + " run the command migrate with it, then serve without it");
+        require(
+                faults,
+                db.requestTimeout().toSeconds() >= 2 && db.requestTimeout().toSeconds() <= 20,
+                "refunds.db.request-timeout must be 2s to 20s");
     }
 
     private static void check(List<String> faults, String scope, Client client) {

@@ -59,6 +59,11 @@ class StoreConfiguration {
     }
 
     @Bean
+    RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
+        return DatabaseStart.openForRequests(properties.db(), transactions);
+    }
+
+    @Bean
     Acceptances acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         properties.clients().forEach((scope, client) -> {

@@ -1,30 +1,30 @@
 package dev.refundfence.app;
 
-import dev.refundfence.workflow.contract.CallLimits;
-import java.util.regex.Pattern;
-import java.io.IOException;
-import java.nio.file.Files;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.boot.env.YamlPropertySourceLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.workflow.contract.CallLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
-import org.springframework.core.env.MapPropertySource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ClassPathResource;
 
 /** Every fault by its key, all at once, and the documented defaults. */
 class RefundsPropertiesTest {
@@ -34,7 +34,6 @@ class RefundsPropertiesTest {
     private static final Map<String, String> WORKING = Map.of(
             "refunds.db.url", "jdbc:mysql://h:3306/refunds",
             "refunds.db.user", "app",
-            
             "refunds.providers.ledger.secret", "s".repeat(32));
 
     @Test
@@ -55,15 +54,16 @@ class RefundsPropertiesTest {
             delimiter = '|',
             value = {
                 "refunds.lease|0s",
-"refunds.db.url|mysql://h/refunds",
-"refunds.db.url|jdbc:mysql://h:3306",
+                "refunds.db.request-timeout|1s",
+                "refunds.db.url|mysql://h/refunds",
+                "refunds.db.url|jdbc:mysql://h:3306",
                 "refunds.db.migration-password|any",
                 "refunds.lease|45s",
                 "refunds.lease|9s",
                 "refunds.sweep-every|0s",
                 "refunds.sweep-after|-1s",
                 "refunds.providers.ledger.type|paypal",
-"refunds.providers.ledger.base-url|ledger:8090",
+                "refunds.providers.ledger.base-url|ledger:8090",
                 "refunds.providers.ledger.client|Not A Scope",
                 "refunds.providers.ledger.secret|too short",
                 "refunds.providers.ledger.webhook-secrets|too short",
@@ -160,19 +160,26 @@ class RefundsPropertiesTest {
 
     @Test
     void provider_that_is_switched_off_is_not_checked() {
-assertThat(faults(Map.of(STRIPE + "enabled", "false", STRIPE + "api-key", "revoked"))).isEmpty();
-}
+        assertThat(faults(Map.of(STRIPE + "enabled", "false", STRIPE + "api-key", "revoked")))
+                .isEmpty();
+    }
 
-@Test
-void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
-Map<String, Object> variables = new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
-Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
-.matcher(Files.readString(Home.folder().resolve("docs/providers/stripe.md"))).results()
-.forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
-RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
-new SystemEnvironmentPropertySource("systemEnvironment", variables),
-new YamlPropertySourceLoader().load("defaults", new ClassPathResource("application.yml")).getFirst())))
-.bind("refunds", RefundsProperties.class).get();
+    @Test
+    void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
+        Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
+                .matcher(
+                        Files.readString(Path.of(System.getProperty("refunds.home", ".."), "docs/providers/stripe.md")))
+                .results()
+                .forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
+        RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
+                        new SystemEnvironmentPropertySource("systemEnvironment", variables),
+                        new YamlPropertySourceLoader()
+                                .load("defaults", new ClassPathResource("application.yml"))
+                                .getFirst())))
+                .bind("refunds", RefundsProperties.class)
+                .get();
 
         assertThat(properties.faults()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
@@ -229,7 +236,11 @@ new YamlPropertySourceLoader().load("defaults", new ClassPathResource("applicati
     @Test
     void address_is_shown_without_what_may_hold_a_password() {
         RefundsProperties.Db db = new RefundsProperties.Db(
-                "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret", "app", "secret", "secret");
+                "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret",
+                "app",
+                "secret",
+                "secret",
+                Duration.ZERO);
 
         assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");
         assertThat(db.toString()).doesNotContain("secret");
@@ -265,10 +276,10 @@ new YamlPropertySourceLoader().load("defaults", new ClassPathResource("applicati
     }
 
     private static RefundsProperties bind(Map<String, String> changes) {
-return binder(changes).bind("refunds", RefundsProperties.class).get();
-}
+        return binder(changes).bind("refunds", RefundsProperties.class).get();
+    }
 
-private static Binder binder(Map<String, String> changes) {
+    private static Binder binder(Map<String, String> changes) {
         Map<String, String> settings = new HashMap<>(WORKING);
         settings.putAll(changes);
         return new Binder(new MapConfigurationPropertySource(settings));
@@ -291,18 +302,39 @@ private static Binder binder(Map<String, String> changes) {
                 .containsExactlyInAnyOrder(shop + "limits.EURO", shop + "limits.USD");
     }
 
-@ParameterizedTest
-@CsvSource({"refunds.lease, (REFUNDS_LEASE) must be a duration", "refunds.allow-unsigned-orders, true or false",
-"refunds.providers.ledger.calls-per-second, a number", "refunds.providers.ledger.base-url, https://", "refunds.providers.ledger.contract.polling, a duration",
-"refunds.providers.ledger.webhook-secrets[1], without gaps", "refunds.review.four-eyes-above.eur, a whole number", "refunds.clients.shop, a group", "server.port, a whole number"})
-void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
-assertThat(faults(Map.of(key, "very soon", "refunds.sweep-after", "later", "refunds.sweep-every", "0s")))
-.hasSize(3)
-.anySatisfy(fault -> assertThat(fault).startsWith(key.replace("[1]", "")).contains(fix).doesNotContain("soon"));
-}
+    @ParameterizedTest
+    @CsvSource({
+        "refunds.lease, (REFUNDS_LEASE) must be a duration",
+        "refunds.allow-unsigned-orders, true or false",
+        "refunds.providers.ledger.calls-per-second, a number",
+        "refunds.providers.ledger.base-url, https://",
+        "refunds.providers.ledger.contract.polling, a duration",
+        "refunds.providers.ledger.webhook-secrets[1], without gaps",
+        "refunds.review.four-eyes-above.eur, a whole number",
+        "refunds.clients.shop, a group",
+        "server.port, a whole number"
+    })
+    void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
+        assertThat(faults(Map.of(key, "very soon", "refunds.sweep-after", "later", "refunds.sweep-every", "0s")))
+                .hasSize(3)
+                .anySatisfy(fault -> assertThat(fault)
+                        .startsWith(key.replace("[1]", ""))
+                        .contains(fix)
+                        .doesNotContain("soon"));
+    }
 
-@Test
-void documentation_names_the_longest_lease() {
-assertThat(Home.folder().resolve("docs/configuration.md")).content().contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
-}
+    @Test
+    void temporal_address_is_no_url() {
+        assertThat(faults(Map.of("spring.temporal.connection.target", "http://temporal:7233")))
+                .singleElement()
+                .asString()
+                .startsWith("TEMPORAL_ADDRESS");
+    }
+
+    @Test
+    void documentation_names_the_longest_lease() {
+        assertThat(Path.of(System.getProperty("refunds.home", ".."), "docs/configuration.md"))
+                .content()
+                .contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
+    }
 }

@@ -101,6 +101,8 @@ public final class ServerIdentity {
      */
     public int adopt(By by) {
         transactions.run(ServerIdentity::doubt);
+        // The server takes writes, and a backlog may need longer than a request's time limits.
+        transactions.endRequest();
         List<Long> waiting = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(IS_TO_BE_SENT)

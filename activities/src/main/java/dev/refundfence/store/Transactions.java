@@ -42,6 +42,9 @@ public final class Transactions {
     private final DataSource dataSource;
     private final RefundListener listener;
 
+    @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
+    private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
+
     /** Over a pool of {@link Databases}, which sets the isolation level that this class relies on. */
     public Transactions(DataSource dataSource, RefundListener listener) {
         this.dataSource = dataSource;
@@ -51,6 +54,16 @@ public final class Transactions {
     /** With nobody who counts. */
     public Transactions(DataSource dataSource) {
         this(dataSource, news -> {});
+    }
+
+    /** Until {@link #endRequest}, a caller waits for this thread: its transactions use {@code pool}, and wait for a lock only once. */
+    public void beginRequest(DataSource pool) {
+        requestPool.set(pool);
+    }
+
+    /** This thread uses the workers' pool again. Harmless outside a request. */
+    public void endRequest() {
+        requestPool.remove();
     }
 
     /** What is told if this transaction is committed, and not otherwise. */
@@ -107,16 +120,17 @@ public final class Transactions {
         }
     }
 
-    private static int rounds(int code) {
+    private int rounds(int code) {
         return switch (code) {
             case DEADLOCK -> DEADLOCK_ROUNDS;
-            case LOCK_WAIT_TIMEOUT -> ROUNDS;
+            case LOCK_WAIT_TIMEOUT -> requestPool.get() == null ? ROUNDS : 1;
             default -> 1;
         };
     }
 
     private <T> T once(News news, Function<DSLContext, Ending<T>> work) throws SQLException {
-        Connection connection = dataSource.getConnection();
+        Connection connection =
+                Objects.requireNonNullElse(requestPool.get(), dataSource).getConnection();
         try {
             if (connection.getAutoCommit()) {
                 connection.setAutoCommit(false);

@@ -23,10 +23,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class TransactionTest {
@@ -165,6 +168,30 @@ class TransactionTest {
         }
         assertThat(rounds).hasValue(2);
         assertThat(reserved(payment)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOCK TABLES payments READ", "SELECT * FROM payments FOR UPDATE"})
+    void request_waits_for_a_lock_once_and_reads_go_on_without_the_workers_pool(String lock) {
+        String payment = store.payment();
+        AtomicInteger rounds = new AtomicInteger();
+        Transactions transactions = new Transactions(new HikariDataSource());
+        try (var backup =
+                        DSL.using(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
+                var writes = Databases.forWriteRequests(store.login(), Duration.ofMillis(3_999));
+                var reads = Databases.forReadRequests(store.login(), Duration.ofSeconds(20))) {
+            backup.execute("BEGIN");
+            backup.execute(lock);
+
+            transactions.beginRequest(writes);
+            assertThatThrownBy(() -> transactions.run(sql -> reserve(sql, payment, rounds.incrementAndGet())))
+                    .hasMessageContaining("Lock wait timeout");
+            transactions.beginRequest(reads);
+
+            assertThat(rounds).hasValue(1);
+            assertThat(new Payments(transactions).find(StoreFixture.SHOP, payment))
+                    .isPresent();
+        }
     }
 
     @Test

@@ -44,13 +44,18 @@ public final class Callers {
                 // Before the nonce, which is a write: a client that runs wild must not use up the database that all
                 // share.
                 allowance.spend(verified.keyId());
-                refuseIfSeen(verified, path);
+                refuseIfSeen(verified, path, isRead(request) ? nonces::takeForRead : nonces);
                 yield verified.keyId();
             }
         };
     }
 
-    private void refuseIfSeen(Verdict.Verified verified, String path) {
+    /** Whether the request's method is one that changes nothing. */
+    public static boolean isRead(HttpServletRequest request) {
+        return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    }
+
+    private static void refuseIfSeen(Verdict.Verified verified, String path, Nonces nonces) {
         if (!nonces.take(verified.keyId(), path, verified.nonce())) {
             throw new ProblemException(
                     CallProblem.REPLAYED_REQUEST,

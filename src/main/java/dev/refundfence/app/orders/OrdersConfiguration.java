@@ -56,7 +56,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
         });
         return new Calls(new Callers(
                 new SignatureVerifier(secrets, properties.signatureWindow()),
-                nonces::take,
+                new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
                 new ClientAllowance(perSecond),
                 Clock.systemUTC()));
     }

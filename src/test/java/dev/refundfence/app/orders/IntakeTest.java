@@ -276,7 +276,7 @@ class IntakeTest {
         long before = house.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'");
 
         long refused = IntStream.range(0, 50)
-                .filter(i -> slow.get("/v1/refunds").status() == 429)
+                .filter(i -> slow.refund(name, pay, 1).status() == 429)
                 .count();
 
         assertThat(refused).isPositive();
@@ -304,6 +304,16 @@ class IntakeTest {
             assertThat(said.text("detail")).contains("whether").contains("same request again");
             assertThat(losing.count("SELECT COUNT(*) FROM refund_jobs")).isEqualTo(1);
         }
+    }
+
+    @Test
+    void read_stores_no_nonce_and_is_still_not_answered_twice() {
+        HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
+
+        assertThat(OrdersCaller.send(request).brief()).isEqualTo("404 not_found");
+        assertThat(OrdersCaller.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(house.count("SELECT COUNT(*) FROM request_nonces WHERE path = '/v1/refunds/" + name + "'"))
+                .isZero();
     }
 
     @Test

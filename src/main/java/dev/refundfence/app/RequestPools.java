@@ -1,0 +1,60 @@
+package dev.refundfence.app;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.http.Callers;
+import dev.refundfence.store.DatabaseLogin;
+import dev.refundfence.store.Databases;
+import dev.refundfence.store.Transactions;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/**
+ * Gives HTTP requests database connections of their own, with short time limits. While nobody can write, workers and writing requests fill
+ * their pools with waiting statements, and reads still find a connection. Thread-safe.
+ */
+public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor, AutoCloseable {
+
+    private final Transactions transactions;
+    private final HikariDataSource reads;
+    private final HikariDataSource writes;
+
+    /** Connects at once. {@code timeout}: {@code refunds.db.request-timeout}. */
+    public RequestPools(Transactions transactions, DatabaseLogin login, Duration timeout) {
+        this.transactions = transactions;
+        this.reads = Databases.forReadRequests(login, timeout);
+        this.writes = Databases.forWriteRequests(login, timeout);
+    }
+
+    DataSource reads() {
+        return reads;
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(this);
+    }
+
+    @Override
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
+        transactions.beginRequest(Callers.isRead(request) ? reads : writes);
+        return true;
+    }
+
+    @Override
+    public void afterCompletion(
+            HttpServletRequest request, HttpServletResponse response, Object target, @Nullable Exception failure) {
+        transactions.endRequest();
+    }
+
+    @Override
+    public void close() {
+        reads.close();
+        writes.close();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.refundfence.app.orders;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.refundfence.http.Nonces;
+import dev.refundfence.store.SeenNonces;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Set;
+import java.util.UUID;
+
+/** Nonces of writes go to the database. Those of reads stay in memory, so that a read needs no write (docs/security.md). Thread-safe. */
+final class IntakeNonces implements Nonces {
+
+    // Hashed, they take about 15 MB.
+    private static final int MOST_READS = 100_000;
+
+    private final SeenNonces writes;
+    private final Set<UUID> reads;
+
+    IntakeNonces(SeenNonces writes, Duration kept) {
+        this.writes = writes;
+        this.reads = Collections.newSetFromMap(Caffeine.newBuilder()
+                .maximumSize(MOST_READS)
+                .expireAfterWrite(kept)
+                .<UUID, Boolean>build()
+                .asMap());
+    }
+
+    @Override
+    public boolean take(String client, String path, String nonce) {
+        return writes.take(client, path, nonce);
+    }
+
+    @Override
+    public boolean takeForRead(String client, String path, String nonce) {
+        return reads.add(
+                UUID.nameUUIDFromBytes(String.join(" ", client, path, nonce).getBytes(StandardCharsets.UTF_8)));
+    }
+}
