@@ -53,7 +53,7 @@ public final class PaymentActivityImpl implements PaymentActivity {
                 RegisterResult.refused(
                         PaymentRefusal.PAYMENT_CONFLICT, conflict(c.stored().payment()));
             case RegisterAnswer.RegisteredAs r -> RegisterResult.refused(PaymentRefusal.PAYMENT_CONFLICT, r.message());
-            case RegisterAnswer.Malformed m -> RegisterResult.refused(PaymentRefusal.BODY_INVALID, m.fault());
+            case RegisterAnswer.Malformed m -> RegisterResult.refused(m.code(), m.fault());
             case RegisterAnswer.ProviderUnknown p ->
                 RegisterResult.refused(
                         PaymentRefusal.PROVIDER_UNKNOWN,

@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.PaymentRefusal;
 import org.jspecify.annotations.Nullable;
 
 /** What registering a payment answers. */
@@ -27,8 +28,8 @@ public sealed interface RegisterAnswer {
         }
     }
 
-    /** The provider has no payments of such an id; {@code fault} tells the form. Nothing was stored. */
-    record Malformed(String fault) implements RegisterAnswer {}
+    /** The provider's payment id or the currency is impossible; {@code fault} says why. Nothing was stored. */
+    record Malformed(PaymentRefusal code, String fault) implements RegisterAnswer {}
 
     /** No provider of this name is configured here. Nothing was stored. */
     record ProviderUnknown(String provider) implements RegisterAnswer {}

@@ -1,5 +1,7 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -32,6 +34,11 @@ public final class Registrations {
 
     /** Registers the payment, or says what its id stands for. May be called again, also after a {@link CommitUnknownException}. */
     public RegisterAnswer register(PaymentRequest request) {
+        String currency = request.captured().currency();
+        if (!Money.isInUse(currency)) {
+            String fault = "currency must be one that is in use today, such as EUR; " + currency + " is not";
+            return knownOr(request, new RegisterAnswer.Malformed(PaymentRefusal.CURRENCY_INVALID, fault));
+        }
         String provider = request.at().provider();
         String configured = accounts.apply(provider);
         if (configured == null) {
@@ -40,7 +47,9 @@ public final class Registrations {
         try {
             requirePaymentId.accept(provider, request.at().providerPaymentId());
         } catch (IllegalArgumentException malformed) {
-            return knownOr(request, new RegisterAnswer.Malformed(String.valueOf(malformed.getMessage())));
+            return knownOr(
+                    request,
+                    new RegisterAnswer.Malformed(PaymentRefusal.BODY_INVALID, String.valueOf(malformed.getMessage())));
         }
         String account =
                 request.at().account() == null ? configured : request.at().account();

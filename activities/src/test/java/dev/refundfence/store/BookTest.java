@@ -1,5 +1,11 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.PaymentRefusal;
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.PaymentRequest;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.refundfence.refund.RefundRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,7 +92,28 @@ class BookTest {
         assertThatThrownBy(() -> payment("pay books", 1)).hasMessageContaining("payment_id");
     }
 
-    private static Payment payment(String id, long minor) {
+    @ParameterizedTest
+@ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
+void new_payment_needs_a_currency_that_is_in_use(String currency) {
+assertThat(register("pay-" + currency, currency)).isInstanceOfSatisfying(RegisterAnswer.Malformed.class, refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
+}
+
+@Test
+void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
+String payment = store.payment(100, "HRK");
+RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+
+assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
+assertThat(new Refunds(store.transactions).find(refund.key())).isNotNull();
+}
+
+private static RegisterAnswer register(String id, String currency) {
+return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
+.register(new PaymentRequest(StoreFixture.SHOP, id, new PaymentRequest.At("ledger", null, "debit-" + id), new Money(100, currency)));
+}
+
+private static Payment payment(String id, long minor) {
         return new Payment(
                 StoreFixture.SHOP, id, new Payment.At("ledger", "default", "debit-1"), new Money(minor, "EUR"));
     }

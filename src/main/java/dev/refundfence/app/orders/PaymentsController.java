@@ -70,7 +70,7 @@ class PaymentsController {
                         PaymentRefusal.PAYMENT_CONFLICT,
                         "payment_id " + paymentId + " was registered with other fields; GET it to see them");
             case RegisterAnswer.RegisteredAs r -> throw OrderProblem.of(PaymentRefusal.PAYMENT_CONFLICT, r.message());
-            case RegisterAnswer.Malformed m -> throw OrderProblem.of(PaymentRefusal.BODY_INVALID, m.fault());
+            case RegisterAnswer.Malformed m -> throw OrderProblem.of(m.code(), m.fault());
             case RegisterAnswer.ProviderUnknown p ->
                 throw OrderProblem.of(
                         PaymentRefusal.PROVIDER_UNKNOWN, "provider: none of the name " + p.provider() + " is here");
