@@ -1,17 +1,18 @@
 package dev.refundfence.app;
 
-import java.sql.SQLException;
-import java.util.List;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.Books;
 import dev.refundfence.store.DatabaseChecks;
 import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.DatabaseRefusedException;
 import dev.refundfence.store.Databases;
 import dev.refundfence.store.Schema;
 import dev.refundfence.store.Transactions;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,53 +44,70 @@ public final class DatabaseStart {
             checks.run().forEach(LOG::warn);
             return pool;
         } catch (RuntimeException e) {
-close(pool);
-throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+            close(pool);
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }
     }
 
     static RequestPools openForRequests(Db db, Transactions transactions) {
-DatabaseLogin login = login(db.url(), db.user(), db.password());
-try {
-return new RequestPools(transactions, login, db.requestTimeout());
-} catch (RuntimeException e) {
-throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
-}
-}
+        DatabaseLogin login = login(db.url(), db.user(), db.password());
+        try {
+            return new RequestPools(transactions, login, db.requestTimeout());
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
 
-/**
+    /**
      * Brings the tables to this version and grants the application's user its rights. Never called in the process that serves.
      *
      * @throws StartRefusedException if the database does not answer or a migration fails
      */
     public static void migrate(SchemaAccess access) {
-requireUrl(access.url());
-try {
-Schema.migrate(new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user(), hosts(access));
-} catch (RuntimeException e) {
-throw DatabaseAdvice.MIGRATION.refusal(access.url(), e);
-}
-}
+        requireUrl(access.url());
+        try {
+            Schema.migrate(
+                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                    access.user(),
+                    hosts(access));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.MIGRATION.refusal(access.url(), e);
+        }
+    }
 
-private static List<String> hosts(SchemaAccess access) {
-String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
-if (!given.isBlank()) {
-return List.of(given.strip().split(" *, *"));
-}
-try {
-return List.of(Schema.hostOf(new DatabaseLogin(access.url(), access.user(), access.password())));
-} catch (SQLException noLogin) {
-// Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
-LOG.debug("granting to {}@% after error {}", access.user(), noLogin.getErrorCode());
-return List.of("%");
-}
-}
+    /**
+     * Reads the books without a running application.
+     *
+     * @throws StartRefusedException if the database cannot be read
+     */
+    public static <T> T readBooks(DatabaseLogin login, Function<Books, T> reading) {
+        requireUrl(login.url());
+        try (HikariDataSource pool = Databases.forReports(login)) {
+            return reading.apply(new Books(new Transactions(pool)));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
 
-private static void requireUrl(String url) {
-if (!Db.isUrl(url)) {
-throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
-}
-}
+    private static List<String> hosts(SchemaAccess access) {
+        String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
+        if (!given.isBlank()) {
+            return List.of(given.strip().split(" *, *"));
+        }
+        try {
+            return List.of(Schema.hostOf(new DatabaseLogin(access.url(), access.user(), access.password())));
+        } catch (SQLException noLogin) {
+            // Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
+            LOG.debug("granting to {}@% after error {}", access.user(), noLogin.getErrorCode());
+            return List.of("%");
+        }
+    }
+
+    private static void requireUrl(String url) {
+        if (!Db.isUrl(url)) {
+            throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
+        }
+    }
 
     private static DatabaseLogin login(@Nullable String url, @Nullable String user, String password) {
         return new DatabaseLogin(
@@ -103,6 +121,4 @@ throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
             pool.close();
         }
     }
-
-    
 }

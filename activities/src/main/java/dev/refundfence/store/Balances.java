@@ -106,8 +106,8 @@ final class Balances {
                 .and(PAYMENT_REFUNDS.RETURNED_AT.isNull())
                 .execute();
         if (rows != 1) {
-            throw new IllegalStateException("the business row of refund " + StoredRefund.key(job)
-                    + " is missing: run the verification of the books");
+            throw new IllegalStateException(
+                    "the business row of refund " + StoredRefund.key(job) + " is missing: run ./refunds verify");
         }
         long moved = sql.fetchValue(booked(DSL.val(job.getId())));
         shift(sql, job, new Shift(0, -moved));
@@ -145,7 +145,7 @@ final class Balances {
     private static void requireReserved(int rows, RefundJobsRecord job) {
         if (rows != 1) {
             throw new IllegalStateException("the reservation of refund " + StoredRefund.key(job)
-                    + " is missing on payment " + job.getPaymentId() + ": run the verification of the books");
+                    + " is missing on payment " + job.getPaymentId() + ": run ./refunds verify");
         }
     }
 }

@@ -9,7 +9,6 @@ import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
@@ -39,27 +38,33 @@ final class BookChecks {
                 .where(PAYMENT_REFUNDS.SCOPE.eq(PAYMENTS.SCOPE))
                 .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .and(PAYMENT_REFUNDS.RETURNED_AT.isNull()));
-        List<BookDifference> found = new ArrayList<>();
-        sql.select(
-                        PAYMENTS.SCOPE,
-                        PAYMENTS.PAYMENT_ID,
-                        PAYMENTS.RESERVED_MINOR,
-                        PAYMENTS.REFUNDED_MINOR,
-                        reserved,
-                        refunded)
-                .from(PAYMENTS)
-                .forEach(row -> {
-                    String where = "payment " + row.value1() + "/" + row.value2();
-                    add(
-                            found,
-                            new BookDifference(
-                                    "reserved_minor", where, row.value5().longValueExact(), row.value3()));
-                    add(
-                            found,
-                            new BookDifference(
-                                    "refunded_minor", where, row.value6().longValueExact(), row.value4()));
-                });
+        Field<Long> excess = DSL.greatest(
+                DSL.inline(0L),
+                PAYMENTS.RESERVED_MINOR.plus(PAYMENTS.REFUNDED_MINOR).minus(PAYMENTS.CAPTURED_MINOR));
+        List<BookDifference> found =
+                new ArrayList<>(differing(sql, PAYMENTS.RESERVED_MINOR, reserved.coerce(Long.class)));
+        found.addAll(differing(sql, PAYMENTS.REFUNDED_MINOR, refunded.coerce(Long.class)));
+        found.addAll(differing(sql, PAYMENTS.EXCESS_MINOR, excess));
         return found;
+    }
+
+    private static List<BookDifference> differing(DSLContext sql, Field<Long> stored, Field<Long> recomputed) {
+        return sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, recomputed, stored)
+                .from(PAYMENTS)
+                .where(stored.ne(recomputed))
+                .fetch(row -> new BookDifference(
+                        stored.getName(), "payment " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    }
+
+    static List<BookDifference> refundsWithoutPayment(DSLContext sql) {
+        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .whereNotExists(DSL.selectOne()
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE))
+                        .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                .fetch(row ->
+                        new BookDifference("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));
     }
 
     /** Refunds that succeeded, but whose business row is missing or has another amount. */
@@ -86,11 +91,19 @@ final class BookChecks {
 
     /** Business rows whose refund did not succeed, or of which there is none. */
     static List<BookDifference> rowsWithoutSuccess(DSLContext sql) {
-        Condition sameSuccess = REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID).and(REFUND_JOBS.STATE.in(BOOKED));
-        return sql.select(PAYMENT_REFUNDS.JOB_ID, PAYMENT_REFUNDS.AMOUNT_MINOR)
+        return sql.select(
+                        PAYMENT_REFUNDS.JOB_ID,
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.OPERATION_KEY,
+                        PAYMENT_REFUNDS.AMOUNT_MINOR)
                 .from(PAYMENT_REFUNDS)
-                .whereNotExists(DSL.selectOne().from(REFUND_JOBS).where(sameSuccess))
-                .fetch(row -> ofRefund("job " + row.value1(), 0, row.value2()));
+                .leftJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID))
+                .where(REFUND_JOBS.ID.isNull().or(REFUND_JOBS.STATE.notIn(BOOKED)))
+                .fetch(row -> ofRefund(
+                        row.value2() == null ? "job " + row.value1() : row.value2() + "/" + row.value3(),
+                        0,
+                        row.value4()));
     }
 
     private static BookDifference ofRefund(String name, long recomputed, long stored) {
@@ -99,11 +112,5 @@ final class BookChecks {
 
     private static Field<BigDecimal> orZero(Select<Record1<BigDecimal>> sum) {
         return DSL.coalesce(DSL.field(sum), DSL.inline(BigDecimal.ZERO));
-    }
-
-    private static void add(List<BookDifference> found, BookDifference line) {
-        if (line.recomputed() != line.stored()) {
-            found.add(line);
-        }
     }
 }

@@ -43,14 +43,15 @@ public final class Books {
     }
 
     /**
-     * Recomputes each payment's balance from its refunds, and each success from its business row; empty when all agree. While refunds
-     * are being written the statements see different moments, so it is asked when the work is at rest.
+     * Recomputes each payment's balance from its refunds, and each success from its business row; empty when all agree. Each comparison
+     * is one statement and so sees one moment: refunds may be written meanwhile.
      */
     public List<BookDifference> differences() {
         return transactions.read(sql -> {
             List<BookDifference> found = new ArrayList<>(BookChecks.balances(sql));
             found.addAll(BookChecks.successesWithoutRow(sql));
             found.addAll(BookChecks.rowsWithoutSuccess(sql));
+            found.addAll(BookChecks.refundsWithoutPayment(sql));
             return found;
         });
     }

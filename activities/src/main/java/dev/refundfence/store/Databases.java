@@ -66,40 +66,47 @@ public final class Databases {
      * @param size the most connections that it opens
      */
     public static HikariDataSource pool(DatabaseLogin login, String name, int size) {
-return new HikariDataSource(config(login, name, size));
-}
+        return new HikariDataSource(config(login, name, size));
+    }
 
-/** For requests that only read. {@code timeout}: two seconds or more, for a connection and a lock together. */
-public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
-HikariConfig config = forRequests(config(login, "read-requests", 5), timeout);
-// No refused write tells these connections of a switchover, so they are replaced as often as Hikari allows.
-config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
-config.setKeepaliveTime(0);
-return new HikariDataSource(config);
-}
+    /** For requests that only read. {@code timeout}: two seconds or more, for a connection and a lock together. */
+    public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
+        HikariConfig config = forRequests(config(login, "read-requests", 5), timeout);
+        // No refused write tells these connections of a switchover, so they are replaced as often as Hikari allows.
+        config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
+        config.setKeepaliveTime(0);
+        return new HikariDataSource(config);
+    }
 
-/** The same for requests that write. They also give up on a silent server, such as one whose COMMIT waits for a replica. */
-public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
-HikariConfig config = forRequests(config(login, "write-requests", 10), timeout);
-config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
-return new HikariDataSource(config);
-}
+    /** The same for requests that write. They also give up on a silent server, such as one whose COMMIT waits for a replica. */
+    public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
+        HikariConfig config = forRequests(config(login, "write-requests", 10), timeout);
+        config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
+        return new HikariDataSource(config);
+    }
 
-// Half of the time is for a lock, three eighths for a connection, and the rest for the work.
-private static HikariConfig forRequests(HikariConfig config, Duration timeout) {
-long lockWait = timeout.toSeconds() / 2;
-// lock_wait_timeout covers a backup's global read lock and table locks; its default is a year.
-config.setConnectionInitSql(session(lockWait) + ", lock_wait_timeout = " + lockWait);
-config.setConnectionTimeout(timeout.toMillis() * 3 / 8);
-config.setValidationTimeout(config.getConnectionTimeout());
-return config;
-}
+    /** One connection for statements that read whole tables. */
+    public static HikariDataSource forReports(DatabaseLogin login) {
+        HikariConfig config = config(login, "reports", 1);
+        config.addDataSourceProperty("socketTimeout", "" + Duration.ofHours(1).toMillis());
+        return new HikariDataSource(config);
+    }
 
-private static String session(long lockWait) {
-return "SET SESSION innodb_lock_wait_timeout = " + lockWait + ", wait_timeout = " + SILENCE_SECONDS;
-}
+    // Half of the time is for a lock, three eighths for a connection, and the rest for the work.
+    private static HikariConfig forRequests(HikariConfig config, Duration timeout) {
+        long lockWait = timeout.toSeconds() / 2;
+        // lock_wait_timeout covers a backup's global read lock and table locks; its default is a year.
+        config.setConnectionInitSql(session(lockWait) + ", lock_wait_timeout = " + lockWait);
+        config.setConnectionTimeout(timeout.toMillis() * 3 / 8);
+        config.setValidationTimeout(config.getConnectionTimeout());
+        return config;
+    }
 
-private static HikariConfig config(DatabaseLogin login, String name, int size) {
+    private static String session(long lockWait) {
+        return "SET SESSION innodb_lock_wait_timeout = " + lockWait + ", wait_timeout = " + SILENCE_SECONDS;
+    }
+
+    private static HikariConfig config(DatabaseLogin login, String name, int size) {
         HikariConfig config = new HikariConfig();
         config.setPoolName(name);
         config.setJdbcUrl(login.url());
@@ -113,12 +120,11 @@ private static HikariConfig config(DatabaseLogin login, String name, int size) {
         });
         config.setAutoCommit(false);
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-        config.setConnectionInitSql(
-                session(LOCK_WAIT_SECONDS));
+        config.setConnectionInitSql(session(LOCK_WAIT_SECONDS));
         config.setExceptionOverride(new Standby());
         config.setKeepaliveTime(SIGN_OF_LIFE.toMillis());
         config.setMaximumPoolSize(size);
         config.setConnectionTimeout(BORROW_WITHIN.toMillis());
-return config;
+        return config;
     }
 }

@@ -1,23 +1,23 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.PaymentRefusal;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRequest;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.refundfence.refund.RefundRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class BookTest {
@@ -62,6 +62,17 @@ class BookTest {
     }
 
     @Test
+    void false_excess_and_a_refund_without_its_payment_are_named() {
+        String payment = store.payment();
+        store.accepted(payment);
+        store.asOwner("UPDATE payments SET excess_minor = 7, scope = 'lost' WHERE payment_id = '" + payment + "'");
+
+        assertThat(books.differences()).extracting(BookDifference::what).contains("excess_minor", "number of payments");
+
+        store.asOwner("UPDATE payments SET excess_minor = 0, scope = 'shop' WHERE scope = 'lost'");
+    }
+
+    @Test
     void business_row_that_differs_from_its_success_is_named() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
@@ -93,27 +104,34 @@ class BookTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
-void new_payment_needs_a_currency_that_is_in_use(String currency) {
-assertThat(register("pay-" + currency, currency)).isInstanceOfSatisfying(RegisterAnswer.Malformed.class, refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
-}
+    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
+    void new_payment_needs_a_currency_that_is_in_use(String currency) {
+        assertThat(register("pay-" + currency, currency))
+                .isInstanceOfSatisfying(
+                        RegisterAnswer.Malformed.class,
+                        refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
+    }
 
-@Test
-void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
-String payment = store.payment(100, "HRK");
-RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+    @Test
+    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
+        String payment = store.payment(100, "HRK");
+        RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
-assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
-assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
-assertThat(new Refunds(store.transactions).find(refund.key())).isNotNull();
-}
+        assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(new Refunds(store.transactions).find(refund.key())).isNotNull();
+    }
 
-private static RegisterAnswer register(String id, String currency) {
-return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
-.register(new PaymentRequest(StoreFixture.SHOP, id, new PaymentRequest.At("ledger", null, "debit-" + id), new Money(100, currency)));
-}
+    private static RegisterAnswer register(String id, String currency) {
+        return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
+                .register(new PaymentRequest(
+                        StoreFixture.SHOP,
+                        id,
+                        new PaymentRequest.At("ledger", null, "debit-" + id),
+                        new Money(100, currency)));
+    }
 
-private static Payment payment(String id, long minor) {
+    private static Payment payment(String id, long minor) {
         return new Payment(
                 StoreFixture.SHOP, id, new Payment.At("ledger", "default", "debit-1"), new Money(minor, "EUR"));
     }

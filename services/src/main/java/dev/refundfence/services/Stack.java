@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  * opposite order, by {@link #close}, by Ctrl-C and by the death of this JVM. Thread-safe.
  */
 public final class Stack implements AutoCloseable {
+    private static final String APPLICATION_ACCESS = "application.access";
+
     private final Progress progress;
     private final StackPlan plan;
     private final StackSettings settings;
@@ -96,12 +98,21 @@ public final class Stack implements AutoCloseable {
         }
         StackSettings settings = StackSettings.of(plan, database, temporal);
         KeptAccess.save(ledgerAccess(plan.folder()), settings.ledgerSchema());
+        SchemaAccess schema = settings.applicationSchema();
+        KeptAccess.save(
+                plan.folder().resolve(APPLICATION_ACCESS),
+                new SchemaAccess(schema.url(), "", "", schema.user(), schema.password()));
         settings.operators().save(plan.folder());
         settings.client().save(plan.folder());
         Instance ledger = new Instance(progress, settings.ledger());
         started.push(ledger::stop);
 
         return new Services(database, temporal, settings, ledger);
+    }
+
+    /** The application's schema in the stack that runs there, without the migration user; empty if none runs. */
+    public static Optional<SchemaAccess> runningSchema(Path folder) {
+        return StackState.running(folder).flatMap(state -> KeptAccess.read(folder.resolve(APPLICATION_ACCESS)));
     }
 
     static Path ledgerAccess(Path folder) {

@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             Resume.class,
             Budget.class,
             Unwedge.class,
+            Verify.class,
             GenerateCompletion.class,
             HelpCommand.class
         },

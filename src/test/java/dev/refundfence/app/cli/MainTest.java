@@ -2,9 +2,11 @@ package dev.refundfence.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.store.BookDifference;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,7 @@ class MainTest {
                 "resume",
                 "budget",
                 "unwedge",
+                "verify",
                 "generate-completion"
             })
     void every_command_explains_itself(String command) {
@@ -69,6 +72,15 @@ class MainTest {
     void ledger_that_is_not_built_is_a_missing_service_with_the_remedy() {
         assertThat(run("ledger", "verify", "--server.port=1")).isEqualTo(ExitStatus.SERVICE_MISSING);
         assertThat(err.toString()).contains("./refunds build");
+    }
+
+    @Test
+    void verify_names_each_difference_and_fails_only_if_there_is_one() {
+        var differences = List.of(new BookDifference("reserved_minor", "payment shop/p", 15, 1));
+
+        assertThat(new Verify().report(List.of(), new PrintWriter(out))).isEqualTo(ExitStatus.DONE);
+        assertThat(new Verify().report(differences, new PrintWriter(out))).isEqualTo(ExitStatus.WRONG);
+        assertThat(out.toString()).contains("payment shop/p: reserved_minor is 1, recomputed 15");
     }
 
     @Test
