@@ -84,14 +84,9 @@ logging:
     root: warn
     # After a refused start it only reports, with a page of stack trace, that closing what never stood failed as well.
     org.springframework.boot.SpringApplication: error
+    # It repeats why a start failed.
+    org.springframework.boot.web.server.servlet.context: error
     dev.refundfence: info
-
-refunds:
-  providers:
-    ledger:
-      type: ledger
-      base-url: http://127.0.0.1:8090
-      account: default
 ---
 spring.config.activate.on-profile: dev
 springdoc.swagger-ui.enabled: true

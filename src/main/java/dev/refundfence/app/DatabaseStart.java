@@ -3,13 +3,16 @@ package dev.refundfence.app;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.Books;
 import dev.refundfence.store.DatabaseChecks;
 import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.DatabaseRefusedException;
 import dev.refundfence.store.Databases;
 import dev.refundfence.store.Schema;
 import dev.refundfence.store.Transactions;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,18 +43,18 @@ public final class DatabaseStart {
             }
             checks.run().forEach(LOG::warn);
             return pool;
-        } catch (DatabaseRefusedException e) {
-            close(pool);
-            throw StartRefusedException.serviceMissing(
-                    "The database at " + db.where() + " cannot be used: " + e.getMessage(), e);
         } catch (RuntimeException e) {
             close(pool);
-            throw StartRefusedException.serviceMissing(
-                    "The database does not answer at " + db.where() + " as it must: "
-                            + rootOf(e).getMessage()
-                            + "\nStart it (./refunds up does), or set REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD."
-                            + " A new user gets its rights from ./refunds migrate.",
-                    e);
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
+
+    static RequestPools openForRequests(Db db, Transactions transactions) {
+        DatabaseLogin login = login(db.url(), db.user(), db.password());
+        try {
+            return new RequestPools(transactions, login, db.requestTimeout());
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }
     }
 
@@ -61,16 +64,48 @@ public final class DatabaseStart {
      * @throws StartRefusedException if the database does not answer or a migration fails
      */
     public static void migrate(SchemaAccess access) {
+        requireUrl(access.url());
         try {
             Schema.migrate(
-                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                    access.user(),
+                    hosts(access));
         } catch (RuntimeException e) {
-            throw StartRefusedException.serviceMissing(
-                    "The database at " + Db.where(access.url()) + " does not answer or cannot be migrated: "
-                            + rootOf(e).getMessage()
-                            + "\nCheck REFUNDS_DB_URL, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD."
-                            + " For missing rights or a duplicate entry see docs/security.md.",
-                    e);
+            throw DatabaseAdvice.MIGRATION.refusal(access.url(), e);
+        }
+    }
+
+    /**
+     * Reads the books without a running application.
+     *
+     * @throws StartRefusedException if the database cannot be read
+     */
+    public static <T> T readBooks(DatabaseLogin login, Function<Books, T> reading) {
+        requireUrl(login.url());
+        try (HikariDataSource pool = Databases.forReports(login)) {
+            return reading.apply(new Books(new Transactions(pool)));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
+
+    private static List<String> hosts(SchemaAccess access) {
+        String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
+        if (!given.isBlank()) {
+            return List.of(given.strip().split(" *, *"));
+        }
+        try {
+            return List.of(Schema.hostOf(new DatabaseLogin(access.url(), access.user(), access.password())));
+        } catch (SQLException noLogin) {
+            // Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
+            LOG.debug("granting to {}@% after error {}", access.user(), noLogin.getErrorCode());
+            return List.of("%");
+        }
+    }
+
+    private static void requireUrl(String url) {
+        if (!Db.isUrl(url)) {
+            throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
         }
     }
 
@@ -85,13 +120,5 @@ public final class DatabaseStart {
         if (pool != null) {
             pool.close();
         }
-    }
-
-    private static Throwable rootOf(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
     }
 }

@@ -50,15 +50,17 @@ class StoreConfiguration {
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {
-        if (!properties.faults().isEmpty()) {
-            throw StartRefusedException.wrongConfiguration(properties.faults());
-        }
         return DatabaseStart.open(properties.db());
     }
 
     @Bean
     Transactions transactions(DataSource dataSource, RefundListener listener) {
         return new Transactions(dataSource, listener);
+    }
+
+    @Bean
+    RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
+        return DatabaseStart.openForRequests(properties.db(), transactions);
     }
 
     @Bean

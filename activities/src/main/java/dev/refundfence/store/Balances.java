@@ -122,8 +122,8 @@ final class Balances {
                 .and(PAYMENT_REFUNDS.RETURNED_AT.isNull())
                 .execute();
         if (rows != 1) {
-            throw new IllegalStateException("the business row of refund " + StoredRefund.key(job)
-                    + " is missing: run the verification of the books");
+            throw new IllegalStateException(
+                    "the business row of refund " + StoredRefund.key(job) + " is missing: run ./refunds verify");
         }
         var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)
@@ -164,7 +164,7 @@ final class Balances {
     private static void requireReserved(int rows, RefundJobsRecord job) {
         if (rows != 1) {
             throw new IllegalStateException("the reservation of refund " + StoredRefund.key(job)
-                    + " is missing on payment " + job.getPaymentId() + ": run the verification of the books");
+                    + " is missing on payment " + job.getPaymentId() + ": run ./refunds verify");
         }
     }
 }
