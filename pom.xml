@@ -183,7 +183,7 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
               <!-- Main code gets every check. Tests get those that find a test which cannot fail. -->
-              <compilerArgument>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compilerArgument>
+              <compilerArgument>${errorprone} -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compilerArgument>
               <testCompilerArgument>${errorprone} -XepDisableAllChecks ${errorprone.tests}</testCompilerArgument>
               <compilerArgs>
                 <!-- Left out of "all": processing (says only that JUnit's annotations have no processor), classfile (speaks of

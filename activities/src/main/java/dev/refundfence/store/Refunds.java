@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.OperationKey;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.Record1;
 import org.jooq.Record2;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Looks refunds up for people and for their callers. Nothing decides from what is read here. Thread-safe. */
@@ -36,6 +38,8 @@ public final class Refunds {
      * @param state only those in this state; null for all
      * @param paymentId only those of this payment; null for all
      * @param provider only those of this provider; null for all
+     * @param providerRefundId only those that the provider knows by this id; null for all
+     * @param bankReference only those that the customer's bank knows by this; null for all
      * @param before only those older than the one with this number; null for the first page
      * @param limit the longest page, 1 to {@link #LONGEST_PAGE}
      */
@@ -44,6 +48,8 @@ public final class Refunds {
             @Nullable RefundState state,
             @Nullable String paymentId,
             @Nullable String provider,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference,
             @Nullable Long before,
             int limit) {}
 
@@ -117,6 +123,19 @@ public final class Refunds {
         }
         if (page.provider() != null) {
             which = which.and(REFUND_JOBS.PROVIDER.eq(page.provider()));
+        }
+        if (page.providerRefundId() != null) {
+            which = which.and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(page.providerRefundId()));
+        }
+        if (page.bankReference() != null) {
+            which = which.and(
+                    DSL.row(REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT, REFUND_JOBS.PROVIDER_REFUND_ID)
+                            .in(DSL.select(
+                                            PROVIDER_OBSERVATIONS.PROVIDER,
+                                            PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
+                                            PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)
+                                    .from(PROVIDER_OBSERVATIONS)
+                                    .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.eq(page.bankReference()))));
         }
         return page.before() == null ? which : which.and(REFUND_JOBS.ID.lt(page.before()));
     }

@@ -79,6 +79,27 @@ public final class Reviews {
         });
     }
 
+    /** The proposals with these ids, waiting or not, the oldest first. */
+    public List<ProposalSummary> proposals(List<Long> ids) {
+        return transactions.read(sql -> sql.select(
+                        REVIEW_RESOLUTIONS.ID,
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.OPERATION_KEY,
+                        REFUND_JOBS.PROVIDER,
+                        REVIEW_RESOLUTIONS.RESOLUTION,
+                        RefundFiles.EFFECT,
+                        REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
+                        REVIEW_RESOLUTIONS.EVIDENCE,
+                        REVIEW_RESOLUTIONS.REASON,
+                        REVIEW_RESOLUTIONS.PROPOSED_BY)
+                .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .where(REVIEW_RESOLUTIONS.ID.in(ids))
+                .orderBy(REVIEW_RESOLUTIONS.ID)
+                .fetch(Records.mapping(ProposalSummary::new)));
+    }
+
     /** How that refund stands, to be resolved as it was seen under {@code attempt}; null if there is none. */
     public @Nullable Standing standing(RefundKey key) {
         return transactions.read(sql -> {

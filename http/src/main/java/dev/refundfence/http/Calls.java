@@ -11,7 +11,7 @@ import org.springframework.http.MediaType;
 
 /**
  * Reads calls, always in the same order, because callers see it: path and method (before this class), size, media type,
- * signature, rate, replay, key, body. What costs less and stays wrong for ever is refused first. Every method throws a {@link ProblemException} for
+ * signature, rate, replay, query, key, body. What costs less and stays wrong for ever is refused first. Every method throws a {@link ProblemException} for
  * what it refuses. Thread-safe.
  */
 public final class Calls {
@@ -37,13 +37,13 @@ public final class Calls {
     /** A signed call with a body. */
     public <T> Call<T> read(HttpServletRequest request, Class<T> type) {
         byte[] body = json(request);
-        return new Call<>(callers.authenticated(request, body), StrictJson.read(body, type));
+        return new Call<>(admit(request, body), StrictJson.read(body, type));
     }
 
     /** A signed call with a body and the header {@code Idempotency-Key}. */
     public <T> KeyedCall<T> readKeyed(HttpServletRequest request, Class<T> type) {
         byte[] body = json(request);
-        String scope = callers.authenticated(request, body);
+        String scope = admit(request, body);
         return new KeyedCall<>(scope, key(request), StrictJson.read(body, type));
     }
 
@@ -54,7 +54,13 @@ public final class Calls {
 
     /** Whose call it is, of one that only looks. */
     public String client(HttpServletRequest request) {
-        return callers.authenticated(request, body(request, MAX_BODY_BYTES));
+        return admit(request, body(request, MAX_BODY_BYTES));
+    }
+
+    private String admit(HttpServletRequest request, byte[] body) {
+        String scope = callers.authenticated(request, body);
+        StrictQuery.check(request);
+        return scope;
     }
 
     private static String key(HttpServletRequest request) {

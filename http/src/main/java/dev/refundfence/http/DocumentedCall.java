@@ -33,6 +33,7 @@ public record DocumentedCall(
             CallProblem.SIGNATURE_EXPIRED,
             CallProblem.REPLAYED_REQUEST,
             CallProblem.REQUEST_INVALID,
+            CallProblem.PARAMETER_INVALID,
             CallProblem.DATABASE_UNAVAILABLE,
             CallProblem.INTERNAL_ERROR);
     private static final List<ProblemCode> OF_EVERY_BODY =

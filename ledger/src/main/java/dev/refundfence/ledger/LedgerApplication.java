@@ -1,6 +1,7 @@
 package dev.refundfence.ledger;
 
 import java.util.List;
+import java.util.Locale;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -20,6 +21,8 @@ public class LedgerApplication {
      * @param arguments {@code verify}, or nothing; and any {@code --key=value} that overrides a setting
      */
     public static void main(String[] arguments) {
+        // Libraries format numbers and change case in the default locale; the build checks only our own code.
+        Locale.setDefault(Locale.ROOT);
         if (List.of(arguments).contains("verify")) {
             System.exit(VerifyCommand.run(arguments, System.out));
         }

@@ -2,11 +2,9 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Reply;
+import dev.refundfence.app.cli.submit.InputFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -76,16 +74,7 @@ final class CallCommand implements Callable<Integer> {
         if (body == null) {
             return "";
         }
-        if (body.equals("-")) {
-            return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        return body.startsWith("@") ? text(Path.of(body.substring(1))) : body;
-    }
-
-    private static String text(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file");
-        }
-        return Files.readString(file);
+        boolean isFile = body.equals("-") || body.startsWith("@");
+        return isFile ? InputFile.of(body.replaceFirst("^@", ""), System.in).text() : body;
     }
 }

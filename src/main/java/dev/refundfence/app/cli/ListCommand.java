@@ -26,8 +26,15 @@ final class ListCommand implements Callable<Integer> {
     // The longest page that the application gives.
     private static final int PAGE = 500;
 
-    private static final List<String> COLUMNS =
-            List.of("operation_key", "payment_id", "amount_minor", "currency", "state", "provider", "updated_at");
+    private static final List<String> COLUMNS = List.of(
+            "operation_key",
+            "payment_id",
+            "amount_minor",
+            "currency",
+            "state",
+            "provider",
+            "provider_refund_id",
+            "updated_at");
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
@@ -43,6 +50,15 @@ final class ListCommand implements Callable<Integer> {
 
     @Option(names = "--provider", description = "Only those of this provider.")
     private @Nullable String provider;
+
+    @Option(
+            names = "--provider-refund-id",
+            paramLabel = "ID",
+            description = "Only the one with this id at its provider.")
+    private @Nullable String providerRefundId;
+
+    @Option(names = "--bank-reference", paramLabel = "ARN", description = "Only those with this reference of the bank.")
+    private @Nullable String bankReference;
 
     @Option(names = "--limit", defaultValue = "50", description = "At most so many (${DEFAULT-VALUE}).")
     private int limit;
@@ -85,6 +101,8 @@ final class ListCommand implements Callable<Integer> {
     private String filter() {
         return Call.parameter("state", state)
                 + Call.parameter("payment_id", payment)
-                + Call.parameter("provider", provider);
+                + Call.parameter("provider", provider)
+                + Call.parameter("provider_refund_id", providerRefundId)
+                + Call.parameter("bank_reference", bankReference);
     }
 }

@@ -4,6 +4,7 @@ import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.services.ServiceMissingException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
@@ -62,6 +63,8 @@ public final class Main implements Runnable {
 
     /** Ends the JVM with the status of the command, except for `serve`, which ends when it is told to. */
     public static void main(String[] arguments) {
+        // Libraries format numbers and change case in the default locale; the build checks only our own code.
+        Locale.setDefault(Locale.ROOT);
         if (!List.of(arguments).contains("serve")) {
             System.setProperty("logback.configurationFile", "dev/refundfence/app/cli/quiet-logback.xml");
         }

@@ -1,20 +1,22 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.submit.Fingerprint;
+import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.demo.Bar;
+import dev.refundfence.app.files.Columns;
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.app.files.LineFaults;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,20 +34,14 @@ import tools.jackson.databind.JsonNode;
         },
         footer = {
             "CSV with a head: provider_refund_id,amount_minor,currency,status and, if there is one, provider_key (our key there).",
-            "status is succeeded, failed or returned. All lines are read before the first is sent."
+            "status is succeeded, failed or returned. All lines are checked before the first is sent."
         })
 final class Reconcile implements Callable<Integer> {
 
-    private static final int BATCH = 200;
-    private static final CSVFormat CSV = CSVFormat.RFC4180
-            .builder()
-            .setHeader()
-            .setSkipHeaderRecord(true)
-            .setIgnoreEmptyLines(true)
-            .get();
-    // Asked here too, so that a bad line far down is told before the first batch is sent.
-    private static final List<String> STATUSES = List.of("succeeded", "failed", "returned");
-    private static final List<String> NEEDED = List.of("provider_refund_id", "amount_minor", "currency", "status");
+    // So many of the longest lines still fit into one request.
+    private static final int BATCH = 50;
+    private static final Columns COLUMNS =
+            new Columns(List.of("provider_refund_id", "amount_minor", "currency", "status"), List.of("provider_key"));
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
@@ -55,9 +51,9 @@ final class Reconcile implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // As above.
     private String provider;
 
-    @Parameters(index = "1", paramLabel = "SETTLEMENT.csv", description = "The file.")
+    @Parameters(index = "1", paramLabel = "SETTLEMENT.csv", description = "The file; - for standard input.")
     @SuppressWarnings("NullAway.Init") // As above.
-    private Path file;
+    private String file;
 
     @Option(names = "--json", description = "The sums alone, for machines.")
     private boolean json;
@@ -68,25 +64,11 @@ final class Reconcile implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        String hash = Fingerprint.of(file).sha256();
-        long lines = checked();
-        DeskClient desk = DeskClient.ofEnvironment();
-        List<Map<String, Object>> batch = new ArrayList<>();
-        try (CSVParser parser = parser();
-                Bar bar = json ? null : new Bar("settlement lines", lines)) {
-            for (CSVRecord line : parser) {
-                batch.add(fields(line));
-                if (batch.size() == BATCH || line.getRecordNumber() == lines) {
-                    send(desk, hash, batch);
-                    batch.clear();
-                }
-                if (bar != null) {
-                    bar.reach(line.getRecordNumber());
-                }
-            }
-        }
+        InputFile input = InputFile.of(file, System.in);
+        sendAll(input, check(input));
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
+                Locale.ROOT,
                 json
                         ? "{\"stored\":%d,\"seen_before\":%d,\"unmatched\":%d}%n"
                         : "  stored %d, seen before %d, of no refund of ours %d%n",
@@ -95,6 +77,29 @@ final class Reconcile implements Callable<Integer> {
                 unmatched);
         out.flush();
         return ExitStatus.DONE;
+    }
+
+    private void sendAll(InputFile input, long lines) throws IOException {
+        DeskClient desk = DeskClient.ofEnvironment();
+        List<Map<String, Object>> batch = new ArrayList<>();
+        try (CsvFile csv = input.csv();
+                Bar bar = json ? null : new Bar("settlement lines", lines)) {
+            for (long position = 1; position <= lines; position++) {
+                CsvRow row = csv.next();
+                if (row == null || !input.isUnchanged()) {
+                    throw new IllegalArgumentException(
+                            file + " was changed while it was being sent; run the same command again");
+                }
+                batch.add(fields(parse(row, position)));
+                if (batch.size() == BATCH || position == lines) {
+                    send(desk, input.fingerprint().sha256(), batch);
+                    batch.clear();
+                }
+                if (bar != null) {
+                    bar.step();
+                }
+            }
+        }
     }
 
     private void send(DeskClient desk, String hash, List<Map<String, Object>> batch) {
@@ -106,54 +111,58 @@ final class Reconcile implements Callable<Integer> {
     }
 
     /** How many lines there are; refuses a file in which any cannot be read, before anything is sent. */
-    private long checked() throws IOException {
+    private long check(InputFile input) throws IOException {
         long lines = 0;
-        try (CSVParser parser = parser()) {
-            for (String column : NEEDED) {
-                if (!parser.getHeaderNames().contains(column)) {
-                    throw new IllegalArgumentException(file + " has no column " + column
-                            + "; its head must name provider_refund_id, amount_minor, currency and status");
+        LineFaults faults = new LineFaults();
+        try (CsvFile csv = input.csv()) {
+            checkHeader(csv.header());
+            for (CsvRow row = csv.next(); row != null; row = csv.next()) {
+                try {
+                    parse(row, ++lines);
+                } catch (IllegalArgumentException wrong) {
+                    faults.add(row.number(), "" + wrong.getMessage());
                 }
             }
-            for (CSVRecord line : parser) {
-                fields(line);
-                lines++;
-            }
+        }
+        if (faults.count() > 0) {
+            throw new IllegalArgumentException("nothing was stored, because " + faults.count() + " of " + lines
+                    + " lines are wrong:\n  " + String.join("\n  ", faults.first()));
         }
         if (lines == 0) {
-            throw new IllegalArgumentException(file + " has no lines below its head");
+            throw new IllegalArgumentException(file + " has no lines below its header");
         }
         return lines;
     }
 
-    private Map<String, Object> fields(CSVRecord line) {
-        if (!line.isConsistent()) {
-            throw new IllegalArgumentException(where(line) + "it has another number of columns than the head");
+    private static void checkHeader(List<String> header) {
+        List<String> faults = COLUMNS.faults(header);
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(
+                    String.join("; ", faults) + ". The header must be " + COLUMNS
+                            + "\nA provider's own report must be converted first; for Stripe see docs/providers/stripe.md#settlement-files");
         }
+    }
+
+    /** {@code position}: among the rows with content. With the file's hash it identifies a line that was stored before. */
+    private static SettlementLine parse(CsvRow row, long position) {
+        return new SettlementLine(
+                position,
+                row.optional("provider_key"),
+                row.text("provider_refund_id"),
+                new Money(row.whole("amount_minor"), row.text("currency")),
+                SettlementLine.Status.of(row.text("status")));
+    }
+
+    private static Map<String, Object> fields(SettlementLine line) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("line", line.getRecordNumber());
-        fields.put("provider_refund_id", line.get("provider_refund_id"));
-        fields.put("currency", line.get("currency"));
-        fields.put("status", line.get("status"));
-        try {
-            fields.put("amount_minor", Long.parseLong(line.get("amount_minor")));
-        } catch (NumberFormatException wrong) {
-            throw new IllegalArgumentException(where(line) + "amount_minor must be a whole number, in minor units");
-        }
-        if (!STATUSES.contains(line.get("status"))) {
-            throw new IllegalArgumentException(where(line) + "status must be one of " + STATUSES);
-        }
-        if (line.isMapped("provider_key") && !line.get("provider_key").isEmpty()) {
-            fields.put("provider_key", line.get("provider_key"));
+        fields.put("line", line.line());
+        fields.put("provider_refund_id", line.providerRefundId());
+        fields.put("amount_minor", line.amount().minor());
+        fields.put("currency", line.amount().currency());
+        fields.put("status", line.status().word());
+        if (line.providerKey() != null) {
+            fields.put("provider_key", line.providerKey());
         }
         return fields;
-    }
-
-    private String where(CSVRecord line) {
-        return file + ", line " + line.getRecordNumber() + " below the head: ";
-    }
-
-    private CSVParser parser() throws IOException {
-        return CSVParser.parse(file, StandardCharsets.UTF_8, CSV);
     }
 }

@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** The review desk on the command line; docs/reviews.md tells its rules. */
 @Command(
         name = "review",
+        subcommands = {ResolveAll.class, ApproveAll.class},
         mixinStandardHelpOptions = true,
         description = "Refunds that a person must decide about.",
         footer = {
@@ -38,7 +39,8 @@ final class Review implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which one: list, show, resolve or approve?");
+        throw new ParameterException(
+                spec.commandLine(), "Which one: list, show, resolve, approve, resolve-all or approve-all?");
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "What waits, the longest first.")
@@ -282,38 +284,10 @@ final class Review implements Runnable {
 
     /** {@code scope/key} as it stands in a path; the scope is looked for where it is not given. */
     private static String name(DeskClient desk, @Nullable String scope, String key) {
-        if (scope != null) {
-            return Call.part(scope) + "/" + Call.part(key);
-        }
-        JsonNode review = waiting(desk, null, key);
-        if (review == null) {
-            throw new IllegalArgumentException(
-                    "no open review has the key '" + key + "'; name its caller with --scope");
-        }
-        return Call.part(review.path("scope").asString("")) + "/" + Call.part(key);
-    }
-
-    /** The open review of that key; null if there is none. */
-    private static @Nullable JsonNode waiting(DeskClient desk, @Nullable String scope, String key) {
-        JsonNode found = null;
-        String cursor = "";
-        while (true) {
-            JsonNode page = desk.get("/reviews?limit=" + PAGE + cursor);
-            for (JsonNode review : page.path("items")) {
-                if (review.path("operation_key").asString("").equals(key)
-                        && (scope == null || review.path("scope").asString("").equals(scope))) {
-                    if (found != null) {
-                        throw new IllegalArgumentException(
-                                "two callers have a review with the key '" + key + "'; say which with --scope");
-                    }
-                    found = review;
-                }
-            }
-            if (page.path("next_cursor").isNull()) {
-                return found;
-            }
-            cursor = Call.parameter("cursor", page.path("next_cursor").asString(""));
-        }
+        String caller = scope != null
+                ? scope
+                : ReviewSelection.byKey(desk, key).path("scope").asString();
+        return Call.part(caller) + "/" + Call.part(key);
     }
 
     private void say(boolean json, JsonNode answer, Runnable table) {

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.submit.Check;
 import dev.refundfence.app.cli.submit.InputFile;
+import dev.refundfence.app.cli.submit.Outcomes;
 import dev.refundfence.app.cli.submit.ResultFile;
 import dev.refundfence.app.cli.submit.Signals;
 import dev.refundfence.app.cli.submit.Submission;
@@ -12,6 +13,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,6 +56,15 @@ final class Submit implements Callable<Integer> {
     private boolean onlyCheck;
 
     @Option(
+            names = "--outcome",
+            description =
+                    "Only show how each line's refund stands now; nothing is sent. Exit status 1 unless all succeeded.")
+    private boolean outcome;
+
+    @Option(names = "--json", description = "With --outcome: one JSON object a line, for machines.")
+    private boolean json;
+
+    @Option(
             names = "--at-once",
             paramLabel = "N",
             defaultValue = "16",
@@ -77,20 +89,30 @@ final class Submit implements Callable<Integer> {
         if (atOnce < 1 || atOnce > MOST_AT_ONCE) {
             throw new IllegalArgumentException("--at-once must be 1 to " + MOST_AT_ONCE + ", but is " + atOnce);
         }
+        if (outcome ? onlyCheck || again : json) {
+            throw new IllegalArgumentException(
+                    "--json needs --outcome, and --outcome goes with neither --check nor --again");
+        }
         InputFile input = InputFile.of(file, System.in);
-        Check check = check(input);
+        Check check = json ? Check.of(input, line -> {}) : check(input);
         if (check.faulty() > 0) {
             return refuse(check);
         }
+        if (outcome) {
+            return showOutcomes(input);
+        }
         if (check.repeated() > 0) {
-            say("%d lines repeat a key for the same thing: that is one refund; another one needs a key of its own"
-                    .formatted(check.repeated()));
+            say(String.format(
+                    Locale.ROOT,
+                    "%d lines repeat a key for the same thing: that is one refund; another one needs a key of its own",
+                    check.repeated()));
         }
         if (onlyCheck) {
-            say("%d lines, each well formed%s; nothing was sent"
-                    .formatted(
-                            check.lines(),
-                            check.allCompared() ? "" : " (too many to compare every key with all others)"));
+            say(String.format(
+                    Locale.ROOT,
+                    "%d lines, each well formed%s; nothing was sent",
+                    check.lines(),
+                    check.allCompared() ? "" : " (too many to compare every key with all others)"));
             return ExitStatus.DONE;
         }
         return send(input, check.lines());
@@ -113,12 +135,34 @@ final class Submit implements Callable<Integer> {
         return ExitStatus.USAGE;
     }
 
+    private int showOutcomes(InputFile input) throws IOException {
+        ClientLogin login = ClientLogin.find(System.getenv(), StackFolder.path());
+        Map<Long, String> refusals = ResultFile.refusals(resultPath(input), head(input, login));
+        OutcomeReport report = new OutcomeReport(spec.commandLine().getOut(), json);
+        new Outcomes(login.connection(), Duration.ofSeconds(patience), refusals, this::warn)
+                .forEach(input, report::add);
+        return report.finish();
+    }
+
+    private void warn(String words) {
+        if (!words.isEmpty()) {
+            spec.commandLine().getErr().println(Cells.clean(words));
+        }
+    }
+
+    private Path resultPath(InputFile input) {
+        return results == null ? input.usualResults() : results;
+    }
+
+    private static ResultFile.Head head(InputFile input, ClientLogin login) {
+        return new ResultFile.Head(input.fingerprint().sha256(), login.url(), login.scope());
+    }
+
     private int send(InputFile input, long lines) throws IOException {
         ClientLogin login = ClientLogin.find(System.getenv(), StackFolder.path());
-        Path kept = results == null ? input.usualResults() : results;
-        ResultFile.Head head = new ResultFile.Head(input.fingerprint().sha256(), login.url(), login.scope());
+        Path kept = resultPath(input);
         Tally tally = new Tally();
-        try (ResultFile answers = ResultFile.open(kept, head, again, tally);
+        try (ResultFile answers = ResultFile.open(kept, head(input, login), again, tally);
                 Signals signals = new Signals()) {
             long before = tally.all();
             Submission.Manner manner = new Submission.Manner(atOnce, Duration.ofSeconds(patience));
@@ -144,11 +188,14 @@ final class Submit implements Callable<Integer> {
                     List.of("answer", "code", "lines"));
         }
         if (before > 0) {
-            say("%d of them were answered in an earlier run".formatted(before));
+            say(String.format(Locale.ROOT, "%d of them were answered in an earlier run", before));
         }
         if (tally.all() < lines) {
-            say("%d of %d lines have no answer: run the same command again, it goes on where this one ended"
-                    .formatted(lines - tally.all(), lines));
+            say(String.format(
+                    Locale.ROOT,
+                    "%d of %d lines have no answer: run the same command again, it goes on where this one ended",
+                    lines - tally.all(),
+                    lines));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.app.demo;
 
+import java.util.Locale;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -37,8 +38,9 @@ public final class Bar implements AutoCloseable {
         if (progress.getTotalElapsed().toSeconds() < 1) {
             return "";
         }
-        return "%s: %d of %d after %d s %s"
-                .formatted(
+        return String.format(
+                        Locale.ROOT,
+                        "%s: %d of %d after %d s %s",
                         progress.getTaskName(),
                         progress.getCurrent(),
                         progress.getMax(),

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.util.FileSystemUtils;
 
@@ -51,7 +52,9 @@ public final class Demo {
         try (Stack stack = Stack.start(Progress.to(out), plan(folder), DatabaseStart::migrate)) {
             clean = demonstrate(stack);
             out.printf(
-                    "took %d s%n", Duration.ofNanos(System.nanoTime() - started).toSeconds());
+                    Locale.ROOT,
+                    "took %d s%n",
+                    Duration.ofNanos(System.nanoTime() - started).toSeconds());
             if (wish.keep()) {
                 keep(stack);
             }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,13 +37,15 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         List<PaidOrder> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
-        out.printf("the shop takes %d payments%n", payments.size());
+        out.printf(Locale.ROOT, "the shop takes %d payments%n", payments.size());
         CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::take));
         PaymentsBook.register(stack, payments);
         taken.join();
         out.printf(
+                Locale.ROOT,
                 "the shop asks for %d refunds%s%n",
-                orders.size(), kill ? "; half way the application is killed and started again" : "");
+                orders.size(),
+                kill ? "; half way the application is killed and started again" : "");
         List<Trouble> programme = Trouble.programme(orders, payments);
         provider.misbehave(programme);
 
@@ -127,10 +130,13 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
         Map<String, Long> calls = books.calls();
         out.printf(
-                "calls: %d sends, %d look-ups%n", calls.getOrDefault("send", 0L), calls.getOrDefault("reconcile", 0L));
+                Locale.ROOT,
+                "calls: %d sends, %d look-ups%n",
+                calls.getOrDefault("send", 0L),
+                calls.getOrDefault("reconcile", 0L));
     }
 
     private void tell(long times, String what, String then) {
-        out.printf("  %4d  %-38s %s%n", times, what, then);
+        out.printf(Locale.ROOT, "  %4d  %-38s %s%n", times, what, then);
     }
 }

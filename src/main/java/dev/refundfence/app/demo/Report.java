@@ -2,6 +2,7 @@ package dev.refundfence.app.demo;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -77,8 +78,12 @@ record Report(
                         "%-10s %20s %22s %18s %20s%n",
                         currency, show(row[0]), show(row[1]), show(row[2]), show(row[3])));
         out.printf(
+                Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
-                open(), inReview(), differences(), duplicates());
+                open(),
+                inReview(),
+                differences(),
+                duplicates());
         payments.keySet().stream()
                 .filter(payment -> !agree(payment))
                 .sorted()
@@ -115,6 +120,6 @@ record Report(
     }
 
     private static String show(Sum sum) {
-        return sum.count() + " = " + String.format("%,d", sum.minor());
+        return sum.count() + " = " + String.format(Locale.ROOT, "%,d", sum.minor());
     }
 }

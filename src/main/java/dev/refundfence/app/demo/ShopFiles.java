@@ -1,25 +1,17 @@
 package dev.refundfence.app.demo;
 
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.app.files.TextFiles;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 
 /** The shop's two files: what was paid, and what is to be given back. */
 final class ShopFiles {
-
-    private static final CSVFormat FORMAT = CSVFormat.RFC4180
-            .builder()
-            .setHeader()
-            .setSkipHeaderRecord(true)
-            .setTrim(true)
-            .get();
 
     /**
      * One line of the payments' file.
@@ -42,11 +34,11 @@ final class ShopFiles {
     static List<PaidOrder> payments(Path file) {
         return read(file).stream()
                 .map(line -> new PaidOrder(
-                        line.get("payment_id"),
-                        line.get("provider"),
-                        line.get("provider_payment_id"),
-                        Long.parseLong(line.get("captured_minor")),
-                        line.get("currency")))
+                        line.text("payment_id"),
+                        line.text("provider"),
+                        line.text("provider_payment_id"),
+                        line.whole("captured_minor"),
+                        line.text("currency")))
                 .toList();
     }
 
@@ -55,20 +47,23 @@ final class ShopFiles {
         return read(file).stream()
                 .map(line -> new RefundOrder(
                         scope,
-                        line.get("operation_key"),
-                        line.get("payment_id"),
-                        Long.parseLong(line.get("amount_minor")),
-                        line.get("currency"),
-                        line.get("reason"),
+                        line.text("operation_key"),
+                        line.text("payment_id"),
+                        line.whole("amount_minor"),
+                        line.text("currency"),
+                        line.text("reason"),
                         null,
                         null))
                 .toList();
     }
 
-    private static List<CSVRecord> read(Path file) {
-        try (Reader reader = Files.newBufferedReader(file);
-                CSVParser lines = CSVParser.parse(reader, FORMAT)) {
-            return lines.getRecords();
+    private static List<CsvRow> read(Path file) {
+        try (CsvFile csv = new CsvFile(TextFiles.open(file))) {
+            List<CsvRow> rows = new ArrayList<>();
+            for (CsvRow row = csv.next(); row != null; row = csv.next()) {
+                rows.add(row);
+            }
+            return rows;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

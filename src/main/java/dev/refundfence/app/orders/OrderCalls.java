@@ -116,7 +116,7 @@ final class OrderCalls {
                     false,
                     new PageAnswer(List.of(REFUND), "4711"),
                     ANSWERED,
-                    codes(CallProblem.PARAMETER_INVALID)),
+                    codes()),
             new DocumentedCall(
                     "RefundsController.cancel",
                     "Take a refund back that was never sent",

@@ -90,7 +90,7 @@ class PaymentsController {
         Scope scope = new Scope(calls.client(request));
         StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
-                refunds.list(new Refunds.Page(scope, null, paymentId, null, null, REFUNDS)).items().stream()
+                refunds.list(new Refunds.Page(scope, null, paymentId, null, null, null, null, REFUNDS)).items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList();
         return PaymentAnswer.of(stored, newest);

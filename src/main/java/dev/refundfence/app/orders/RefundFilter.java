@@ -17,6 +17,8 @@ record RefundFilter(
         @Nullable String state,
         @BindParam("payment_id") @Nullable String paymentId,
         @Nullable String provider,
+        @BindParam("provider_refund_id") @Nullable String providerRefundId,
+        @BindParam("bank_reference") @Nullable String bankReference,
         @Nullable String limit,
         @Nullable String cursor) {
 
@@ -29,6 +31,11 @@ record RefundFilter(
                 read(state, RefundState::of, "state must be one of " + states()),
                 read(paymentId, RefundFilter::name, "payment_id must be " + OperationKey.RULE),
                 read(provider, RefundFilter::name, "provider must be a provider's name"),
+                read(
+                        providerRefundId,
+                        RefundFilter::providerId,
+                        "provider_refund_id must be 1 to 255 printable characters without blanks"),
+                read(bankReference, RefundFilter::reference, "bank_reference must be 1 to 255 printable characters"),
                 read(cursor, Long::parseLong, "cursor must be the next_cursor of the page before, or be left out"),
                 size());
     }
@@ -48,6 +55,20 @@ record RefundFilter(
     private static String name(String text) {
         if (!OperationKey.isValid(text)) {
             throw new IllegalArgumentException("no name");
+        }
+        return text;
+    }
+
+    private static String providerId(String text) {
+        if (!text.matches("\\p{Graph}{1,255}")) {
+            throw new IllegalArgumentException("no id");
+        }
+        return text;
+    }
+
+    private static String reference(String text) {
+        if (!text.matches("\\p{Print}{1,255}")) {
+            throw new IllegalArgumentException("no reference");
         }
         return text;
     }

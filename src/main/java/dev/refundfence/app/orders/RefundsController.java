@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -63,6 +65,12 @@ class RefundsController {
     HistoryAnswer history(HttpServletRequest request, @PathVariable String operationKey) {
         RefundFile file = refunds.file(key(calls.client(request), operationKey));
         return HistoryAnswer.of(found(file, operationKey));
+    }
+
+    /** Only by the constructor. Spring would also treat {@code state[0]} as a property path, and fail before the query is checked. */
+    @InitBinder
+    void bindQuery(WebDataBinder binder) {
+        binder.setDeclarativeBinding(true);
     }
 
     @GetMapping

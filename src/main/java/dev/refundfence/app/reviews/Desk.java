@@ -20,6 +20,7 @@ import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.Resolutions;
 import dev.refundfence.store.Reviews;
+import java.util.Map;
 
 /** What people may decide alone, what they may not, and who is woken after it. Thread-safe. */
 final class Desk {
@@ -34,6 +35,11 @@ final class Desk {
         this.resolutions = resolutions;
         this.fourEyes = fourEyes;
         this.waking = waking;
+    }
+
+    /** The same desk, where no amount is small enough for one person: many small refunds are a large sum. */
+    Desk forBulk() {
+        return new Desk(reviews, resolutions, new FourEyes(Map.of()), waking);
     }
 
     /** {@code status}: {@code applied} or {@code awaiting_approval}. */

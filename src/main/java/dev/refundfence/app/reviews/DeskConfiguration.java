@@ -4,6 +4,7 @@ import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.Waking;
 import dev.refundfence.http.Problem;
+import dev.refundfence.http.StrictQuery;
 import dev.refundfence.store.Resolutions;
 import dev.refundfence.store.Reviews;
 import io.github.bucket4j.TimeMeter;
@@ -32,10 +33,17 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Who gets to the desk, and as what. Everything outside of {@code /operator/v1} stays as it is. */
 @Configuration(proxyBeanMethods = false)
-class DeskConfiguration {
+class DeskConfiguration implements WebMvcConfigurer {
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(new StrictQuery()).addPathPatterns("/operator/**");
+    }
 
     @Bean
     Desk desk(RefundsProperties properties, Reviews reviews, Resolutions resolutions, Waking waking) {
@@ -72,7 +80,9 @@ class DeskConfiguration {
                 .addFilterAfter(filter(RequestRules::changesAreJson), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
-                                HttpMethod.POST, "/operator/v1/resolutions/*/approve")
+                                HttpMethod.POST,
+                                "/operator/v1/resolutions/*/approve",
+                                "/operator/v1/resolutions/approve")
                         .hasAuthority("approver")
                         .requestMatchers(HttpMethod.POST, "/operator/v1/reviews/**", "/operator/v1/settlements/**")
                         .hasAuthority("reviewer")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -37,7 +38,7 @@ class ClientCommandsTest {
 
     @Test
     void call_sends_one_signed_request_and_prints_what_came_back() throws IOException {
-        Path body = Files.writeString(home.resolve("body.json"), BODY);
+        Path body = Files.writeString(home.resolve("body.json"), "\uFEFF" + BODY, StandardCharsets.UTF_16LE);
 
         assertThat(refunds("call", "POST", "/v1/refunds", "--key", "r-1", BODY))
                 .contains("\"operation_key\":\"r-1\"")

@@ -57,6 +57,7 @@ final class FakeIntake implements AutoCloseable {
             new SignatureVerifier(Map.of(CLIENT, List.of(SigningSecret.of(SECRET))), Duration.ofMinutes(5));
     private final Set<String> nonces = ConcurrentHashMap.newKeySet();
     private final Map<String, JsonNode> taken = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Object>> ends = new ConcurrentHashMap<>();
     private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
     private final Map<String, Fault> faultsByKey = new ConcurrentHashMap<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -208,7 +209,19 @@ final class FakeIntake implements AutoCloseable {
         }
         return path.endsWith("/history")
                 ? new Reply(200, Map.of("transitions", List.of(Map.of("to_state", "ready", "cause", "accepted"))))
-                : new Reply(200, Map.of("operation_key", key, "state", "ready"));
+                : new Reply(200, refund(key));
+    }
+
+    private Map<String, Object> refund(String key) {
+        Map<String, Object> refund = new HashMap<>(Map.of("operation_key", key, "state", "ready"));
+        taken.get(key).forEachEntry(refund::put);
+        refund.putAll(ends.getOrDefault(key, Map.of()));
+        return refund;
+    }
+
+    /** From now on the refund is shown with these fields. */
+    void ends(String key, Map<String, Object> fields) {
+        ends.put(key, fields);
     }
 
     private static Reply problem(int status, String code) {

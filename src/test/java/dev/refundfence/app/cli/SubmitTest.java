@@ -74,6 +74,39 @@ class SubmitTest {
     }
 
     @Test
+    void outcome_tells_how_each_line_ended_and_sends_nothing() throws IOException {
+        refunds("submit", file("r-4,pay-1,9,EUR,"));
+        Path file = file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,", "r-3,pay-1,5000,EUR,", "r-4,pay-1,5,EUR,");
+        refunds("submit", file);
+        intake.ends("r-1", Map.of("state", "succeeded", "moved_minor", 5, "provider_refund_id", "re_1"));
+        intake.ends("r-2", Map.of("state", "failed", "failure_code", "card_closed"));
+        intake.ends("r-4", Map.of("state", "succeeded"));
+        intake.asked().clear();
+
+        assertThat(refunds("submit", "--outcome", file).replaceAll(" +", " "))
+                .containsSubsequence(
+                        "2 r-1 succeeded 5 re_1 -",
+                        "3 r-2 failed - - card_closed",
+                        "4 r-3 not_accepted - - exceeds_refundable",
+                        "5 r-4 conflict",
+                        "succeeded: 1",
+                        "exit 1");
+        assertThat(refunds("submit", "--outcome", "--json", file("r-1,pay-1,5,EUR,")))
+                .startsWith("{\"line\":2,\"key\":\"r-1\",\"outcome\":\"succeeded\",\"refund\":{")
+                .endsWith("}}\nexit 0");
+        assertThat(intake.asked()).isEmpty();
+    }
+
+    @Test
+    void outcome_without_an_answer_is_not_mistaken_for_not_accepted() throws IOException {
+        intake.close();
+
+        assertThat(refunds("submit", "--outcome", "--give-up-after=0", file("r-1,pay-1,5,EUR,")))
+                .doesNotContain("not_accepted")
+                .endsWith("exit 3");
+    }
+
+    @Test
     void payments_are_registered_from_csv_and_refunds_asked_for_from_json() throws IOException {
         assertThat(refunds("submit", new Batch(100).writePayments(home.resolve("payments.csv"))))
                 .containsPattern("accepted +- +10")
@@ -239,7 +272,7 @@ class SubmitTest {
         Path file = Files.writeString(home.resolve("refunds.csv"), "key\u001b[31m,payment_id\nr-1,pay-1\n");
 
         assertThat(refunds("submit", file))
-                .contains("but is key?[31m,payment_id")
+                .contains("unknown columns: key?[31m")
                 .endsWith("exit 2");
     }
 

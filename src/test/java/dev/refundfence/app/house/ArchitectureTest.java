@@ -164,6 +164,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void csv_is_parsed_in_one_package() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(BASE + ".app.files")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.commons.csv..")
+                .check(CODE);
+    }
+
+    @Test
     void numbers_are_made_in_one_package() {
         noClasses()
                 .that()

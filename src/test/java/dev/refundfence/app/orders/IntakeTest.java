@@ -206,8 +206,24 @@ class IntakeTest {
         assertThat(all.body().has("next_cursor")).isFalse();
     }
 
+    @Test
+    void refund_is_found_by_the_providers_id_and_only_by_its_owner() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 1);
+        shop.refund(name + "b", pay, 1);
+        house.sql
+                .sql("UPDATE refund_jobs SET provider_refund_id = 're_1' WHERE operation_key = ?")
+                .param(name)
+                .update();
+        String search = "/v1/refunds?provider_refund_id=re_1";
+
+        assertThat(shop.get(search).body().findValuesAsString("operation_key")).containsExactly(name);
+        assertThat(house.as(OrdersHouse.OTHER).get(search).body().path("items")).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "payment_id=a%20b"})
+    @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
     void parameter_that_cannot_be_is_refused(String query) {
         assertThat(shop.get("/v1/refunds?" + query).brief()).isEqualTo("400 parameter_invalid");
     }

@@ -44,6 +44,18 @@ class OrdersDocumentTest {
                         responses -> assertThat(responses.propertyNames()).contains("200", "400", "401", "429", "503"));
     }
 
+    @Test
+    void every_call_refuses_an_unknown_query_parameter_by_name() {
+        assertThat(served()).allSatisfy(call -> {
+            String[] parts = call.replaceAll("[{}]", "").split(" ");
+            Said said = OrdersCaller.send(house.as(OrdersHouse.SHOP)
+                    .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}"));
+
+            assertThat(said.brief()).isEqualTo("400 parameter_invalid");
+            assertThat(said.text("detail")).contains("'dry_run' is not known");
+        });
+    }
+
     private static List<String> served() {
         return house
                 .bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)

@@ -7,7 +7,6 @@ import dev.refundfence.app.reviews.Caller.Said;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,12 +27,7 @@ class DeskAccessTest {
 
     @BeforeAll
     static void open() {
-        house = new DeskHouse();
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
+        house = DeskHouse.shared();
     }
 
     /** Method and path of every mapping in this package, and of those under /operator anywhere else. */
@@ -72,7 +66,7 @@ class DeskAccessTest {
             assertThat(send(method, path, "X-Forwarded-For", address)).isEqualTo("403 https_required");
         }
         assertThat(send(method, path, "Forwarded", "for=203.0.113.7")).isEqualTo("403 https_required");
-        String past = method.equals("GET") ? "(200|404) .*" : "415 media_type_unsupported";
+        String past = method.equals("GET") ? "(200|404) .*|400 parameter_invalid" : "415 media_type_unsupported";
         assertThat(send(method, path, "X-Forwarded-For", "203.0.113.7", "X-Forwarded-Proto", "https"))
                 .matches(past);
         assertThat(send(method, path, "Origin", own, "Sec-Fetch-Site", "same-origin"))
@@ -80,6 +74,17 @@ class DeskAccessTest {
         for (String form :
                 List.of("text/plain; application/json", "application/x-www-form-urlencoded", "multipart/form-data")) {
             assertThat(send(method, path, "Content-Type", form)).matches(past);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("routes")
+    void no_route_ignores_an_unknown_or_repeated_query_parameter(String method, String path) {
+        // This fixture has no Temporal, and so no controller for unwedge.
+        String refusal = path.endsWith("/unwedge") ? "404 not_found" : "400 parameter_invalid";
+        for (String query : List.of("?dry_run=true", "?provider=a&provider=b")) {
+            assertThat(send(method, path + query, "Content-Type", "application/json"))
+                    .isEqualTo(refusal);
         }
     }
 

@@ -5,6 +5,8 @@ import dev.refundfence.app.Budgets;
 import dev.refundfence.app.Problems;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.Waking;
+import dev.refundfence.app.cli.CommandHouse;
+import dev.refundfence.app.cli.Commands;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;
@@ -23,6 +25,7 @@ import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.StackOperators;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.store.Acceptances;
@@ -42,7 +45,10 @@ import dev.refundfence.store.Switches;
 import dev.refundfence.store.Transactions;
 import dev.refundfence.store.UndeliveredEvents;
 import dev.refundfence.store.WriteBacks;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +75,7 @@ final class DeskHouse implements AutoCloseable {
     private static final LedgerGateway LEDGER = new LedgerGateway(new LedgerSettings(
             URI.create("http://127.0.0.1:1"), "default", new Signer("refunds", SigningSecret.of(SECRET))));
     private static final ProviderContract CONTRACT = LEDGER.contract();
+    private static DeskHouse shared;
 
     private final SchemaAccess access = DatabaseServer.shared().freshSchema();
     private final HikariDataSource pool;
@@ -90,6 +97,7 @@ final class DeskHouse implements AutoCloseable {
         DeskConfiguration.class,
         ReviewController.class,
         SettlementController.class,
+        BulkController.class,
         EventsController.class,
         ProvidersController.class,
         Problems.class
@@ -159,6 +167,24 @@ final class DeskHouse implements AutoCloseable {
 
     private static ProviderContract contract(String provider) {
         return provider.equals("ledger") ? CONTRACT : null;
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized DeskHouse shared() {
+        if (shared == null) {
+            shared = new DeskHouse();
+        }
+        return shared;
+    }
+
+    /** Runs the command line against this desk. {@code home}: a temporary folder. */
+    String command(Path home, String operator, Object... arguments) throws IOException {
+        Path stack = Files.createDirectories(home.resolve(".cache/stack"));
+        Files.write(StackOperators.file(stack), List.of(operator, SECRET, operator, SECRET));
+        CommandHouse commands = new CommandHouse(home, Map.of("application", "http://127.0.0.1:" + port()));
+        try (commands) {
+            return Commands.refunds(arguments);
+        }
     }
 
     Caller as(String operator) {

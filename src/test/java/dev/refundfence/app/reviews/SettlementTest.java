@@ -3,11 +3,15 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,12 +25,7 @@ class SettlementTest {
 
     @BeforeAll
     static void open() {
-        house = new DeskHouse();
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
+        house = DeskHouse.shared();
     }
 
     @Test
@@ -102,6 +101,34 @@ class SettlementTest {
                         .brief())
                 .isEqualTo("404 not_found");
         assertThat(house.as("vera").post(PATH, body(hash(), line)).brief()).isEqualTo("403 role_missing");
+    }
+
+    @Test
+    void command_reads_a_spreadsheets_file_and_prints_json_in_any_locale(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(
+                home.resolve("s.csv"),
+                "\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,failed\r\n,,,\r\n");
+        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
+        try {
+            assertThat(house.command(home, "ann", "reconcile", "ledger", file, "--json"))
+                    .isEqualTo("{\"stored\":0,\"seen_before\":0,\"unmatched\":1}\nexit 0");
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
+    }
+
+    @Test
+    void command_names_every_wrong_line_before_it_stores_the_first(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(
+                home.resolve("s.csv"),
+                "provider_refund_id,amount_minor,currency,status\n" + "re_unstored,5,EUR,failed\n".repeat(228)
+                        + "a,5,eur,failed\na,-5,EUR,failed\na b,5,EUR,failed\na,5,EUR,failed,x\n\"a");
+
+        assertThat(house.command(home, "ann", "reconcile", "ledger", file))
+                .contains("line 230: currency", "line 231: amount_minor", "line 232: provider_refund_id")
+                .contains("line 233: it has 5 columns", "line 234: ", "exit 2");
+        assertThat(house.command(home, "ann", "orphans")).doesNotContain("re_unstored");
     }
 
     private static Said bring(String hash, String lines) {

@@ -80,6 +80,10 @@ class RealCasesIT {
 
         SHOP.awaitsState("thin", "returned");
         assertThat(caller.get("/v1/refunds/thin").text("bank_reference")).isEqualTo("7401");
+        assertThat(caller.get("/v1/refunds?bank_reference=7401").body().findValuesAsString("operation_key"))
+                .containsExactly("thin");
+        assertThat(caller.get("/v1/refunds?bank_reference=7402").body().get("items"))
+                .isEmpty();
     }
 
     @Test

@@ -113,10 +113,10 @@ class ReviewIT {
         assertThat(shop.state("even-1")).isEqualTo("succeeded");
         Files.writeString(file, "provider_refund_id,amount_minor,currency,status\nx,1.5,TWD,succeeded\n");
         assertThat(refunds("reconcile", "ledger", file.toString()))
-                .contains("line 1 below the head: amount_minor must be a whole number", "exit " + ExitStatus.USAGE);
+                .contains("line 2: amount_minor must be a whole number", "exit " + ExitStatus.USAGE);
         Files.writeString(file, "provider_refund_id,amount_minor,currency,status\nx,5,TWD,lost\n");
         assertThat(refunds("reconcile", "ledger", file.toString()))
-                .contains("line 1 below the head: status must be one of", "exit " + ExitStatus.USAGE);
+                .contains("line 2: status must be", "exit " + ExitStatus.USAGE);
     }
 
     private static void approveAs(Operator operator, String resolution) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,7 +118,7 @@ final class ForkedJvm implements TestExecutionListener {
         }
         if (test.getSource().orElse(null) instanceof ClassSource && !name(test).contains("$")) {
             results.println(new Result(Kind.CLASS, millis, name(test), "").line());
-            progress.printf("%7.1f s  %s%n", millis / 1000.0, name(test));
+            progress.printf(Locale.ROOT, "%7.1f s  %s%n", millis / 1000.0, name(test));
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -99,13 +100,15 @@ final class TestRun {
         of(Kind.CLASS).stream()
                 .sorted(Comparator.comparingLong(Result::millis).reversed())
                 .limit(10)
-                .forEach(type -> out.printf("%7.1f s  %s%n", type.millis() / 1000.0, type.name()));
-        out.printf("%n%7d s  building and checking%n", buildSeconds);
-        out.printf("%7d s  testing, in up to %d JVMs at once%n", testSeconds, FORKS_AT_ONCE);
+                .forEach(type -> out.printf(Locale.ROOT, "%7.1f s  %s%n", type.millis() / 1000.0, type.name()));
+        out.printf(Locale.ROOT, "%n%7d s  building and checking%n", buildSeconds);
+        out.printf(Locale.ROOT, "%7d s  testing, in up to %d JVMs at once%n", testSeconds, FORKS_AT_ONCE);
         out.printf(
+                Locale.ROOT,
                 "%7.0f s  starting services: %d starts during the tests, summed over the JVMs%n",
-                serviceStarts.stream().mapToDouble(Double::doubleValue).sum(), serviceStarts.size());
-        out.printf("%7d s  in all%n%n", buildSeconds + testSeconds);
+                serviceStarts.stream().mapToDouble(Double::doubleValue).sum(),
+                serviceStarts.size());
+        out.printf(Locale.ROOT, "%7d s  in all%n%n", buildSeconds + testSeconds);
     }
 
     private List<Result> of(Kind kind) {

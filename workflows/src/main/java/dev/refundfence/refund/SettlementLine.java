@@ -6,6 +6,8 @@ import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Receipt.Heard;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,22 @@ import org.jspecify.annotations.Nullable;
 public record SettlementLine(
         long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
 
+    private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
+
+    /** The rules of both the command line and the desk. Refuses with an {@link IllegalArgumentException} that names the field. */
+    public SettlementLine {
+        if (!ID.matcher(providerRefundId).matches()) {
+            throw new IllegalArgumentException(
+                    "provider_refund_id must be 1 to 255 printable characters without blanks");
+        }
+        if (providerKey != null && !ID.matcher(providerKey).matches()) {
+            throw new IllegalArgumentException("provider_key must be 1 to 255 printable characters without blanks");
+        }
+        if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
+            throw new IllegalArgumentException("amount_minor must be 1 to " + Money.MAX_MINOR + ", in minor units");
+        }
+    }
+
     /** How a settled refund stands. */
     public enum Status {
         /** The money moved. */
@@ -29,6 +47,14 @@ public record SettlementLine(
         FAILED,
         /** The money moved and came back. */
         RETURNED;
+
+        /** Refuses an unknown word with an {@link IllegalArgumentException}. */
+        public static Status of(String word) {
+            return Stream.of(values())
+                    .filter(status -> status.word().equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
+        }
 
         /** The word that stands in files. */
         public String word() {

@@ -97,7 +97,7 @@ final class LedgerCalls {
                     false,
                     new Page(List.of(REFUND_AGAIN), "refund-1001"),
                     ANSWERED,
-                    List.of(CallProblem.NOT_FOUND, CallProblem.PARAMETER_INVALID)));
+                    List.of(CallProblem.NOT_FOUND)));
 
     private LedgerCalls() {}
 

@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.files.LineFaults;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Check(long lines, long faulty, List<String> faults, long repeated, boolean allCompared) {
 
-    private static final int MOST_TOLD = 20;
-
     /** Reads the file; {@code progress} gets the number of each line that was read. */
     public static Check of(InputFile file, LongConsumer progress) throws IOException {
         Reading reading = new Reading();
@@ -27,8 +25,8 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
         }
         return new Check(
                 reading.good,
-                reading.bad,
-                List.copyOf(reading.faults),
+                reading.faults.count(),
+                reading.faults.first(),
                 reading.seen.repeated(),
                 !reading.seen.isFull());
     }
@@ -36,9 +34,8 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
     private static final class Reading {
 
         private final SeenKeys seen = new SeenKeys();
-        private final List<String> faults = new ArrayList<>();
+        private final LineFaults faults = new LineFaults();
         private long good;
-        private long bad;
 
         void readAll(Lines lines, LongConsumer progress) {
             for (Line line = lines.next(); line != null; line = lines.next()) {
@@ -65,10 +62,7 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
                 good++;
                 return;
             }
-            bad++;
-            if (faults.size() < MOST_TOLD) {
-                faults.add("line " + line + ": " + fault);
-            }
+            faults.add(line, fault);
         }
     }
 }

@@ -23,6 +23,9 @@ public record Fingerprint(String sha256, long lineEnds) {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file; what comes through a pipe is read with -");
         }
+        if (!Files.isReadable(file)) {
+            throw new IllegalArgumentException(file + " cannot be read; check its permissions");
+        }
         MessageDigest digest = digest();
         long lineEnds = 0;
         byte[] chunk = new byte[CHUNK];

@@ -42,10 +42,9 @@ sealed interface Heard {
             What what = reply.code().endsWith("_conflict") ? What.CONFLICT : What.REFUSED;
             return new Certain(new Answer(what, reply.code(), reply.detail()));
         }
-        // Something on the way sent the request twice: the first copy may have been carried out.
-        boolean isCopy = status == UNAUTHORIZED && reply.code().equals("replayed_request");
-        if (isCopy || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_FAULT) {
-            return new Again("status " + status + " " + reply.code(), retryAfter(reply));
+        Again again = again(reply);
+        if (again != null) {
+            return again;
         }
         if (status == UNAUTHORIZED && !reply.code().isEmpty()) {
             throw new RefusedException(reply.code() + ": " + reply.detail()
@@ -55,8 +54,18 @@ sealed interface Heard {
                 + " and not the application's: is REFUNDS_URL its address?");
     }
 
+    /** Null unless the same request may do better later. */
+    static @Nullable Again again(Reply reply) {
+        int status = reply.status();
+        // Something on the way sent the request twice: the first copy may have been carried out.
+        boolean isCopy = status == UNAUTHORIZED && reply.code().equals("replayed_request");
+        return isCopy || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_FAULT
+                ? new Again("status " + status + " " + reply.code(), retryAfter(reply))
+                : null;
+    }
+
     /** A page of somebody else's, with status 200, is no refund. */
-    private static boolean isAbout(Reply reply, Order order) {
+    static boolean isAbout(Reply reply, Order order) {
         return reply.json().path(order.keyField()).asString("").equals(order.key());
     }
 

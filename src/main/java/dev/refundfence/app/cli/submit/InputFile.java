@@ -1,19 +1,19 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.springframework.util.FileCopyUtils;
 
 /** What is to be sent, to be read as often as needed. */
 public final class InputFile {
 
     private static final String STANDARD_INPUT = "-";
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private final Path path;
     private final boolean copied;
@@ -73,26 +73,30 @@ public final class InputFile {
     }
 
     /** Whether what was read until now is what the {@link #fingerprint} is of. */
-    boolean isUnchanged() {
+    public boolean isUnchanged() {
         return Version.of(path).equals(version);
     }
 
     /** From the first line on. What it is shows in its first character: JSON begins with a brace. */
     Lines lines() throws IOException {
-        // Puts a mark where bytes are no UTF-8, so that the line can be named.
-        BufferedReader reader =
-                new BufferedReader(new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8));
-        // Spreadsheets put a mark before UTF-8, which is no part of the first column's name.
-        if (peek(reader) == BYTE_ORDER_MARK) {
-            reader.read();
-        }
-        return peek(reader) == '{' ? new JsonLines(reader) : new CsvLines(reader);
+        BufferedReader text = TextFiles.open(path);
+        return TextFiles.preview(text).stripLeading().startsWith("{")
+                ? new JsonLines(text)
+                : new CsvLines(new CsvFile(text));
     }
 
-    private static int peek(BufferedReader reader) throws IOException {
-        reader.mark(1);
-        int first = reader.read();
-        reader.reset();
-        return first;
+    /** From the first row on. */
+    public CsvFile csv() throws IOException {
+        return new CsvFile(TextFiles.open(path));
+    }
+
+    /** All of it; an {@link IllegalArgumentException} if it cannot be decoded. */
+    public String text() throws IOException {
+        String text = FileCopyUtils.copyToString(TextFiles.open(path));
+        if (TextFiles.isUndecodable(text)) {
+            throw new IllegalArgumentException(
+                    (copied ? "standard input" : path.toString()) + ": " + TextFiles.WRONG_ENCODING);
+        }
+        return text;
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.files.BoundedReader;
+import dev.refundfence.app.files.TextFiles;
 import dev.refundfence.http.StrictJson;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -8,12 +10,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON object a line (NDJSON). */
-final class JsonLines extends Lines {
+final class JsonLines implements Lines {
 
     private final BoundedReader bounded;
     private final BufferedReader reader;
     private @Nullable Kind kind;
     private long number;
+    private boolean broken;
 
     JsonLines(Reader file) {
         bounded = new BoundedReader(file);
@@ -21,8 +24,16 @@ final class JsonLines extends Lines {
     }
 
     @Override
-    @Nullable
-    Line read() throws IOException {
+    public @Nullable Line next() {
+        try {
+            return broken ? null : read();
+        } catch (IOException unreadable) {
+            broken = true;
+            return new Line.Bad(number + 1, "" + unreadable.getMessage());
+        }
+    }
+
+    private @Nullable Line read() throws IOException {
         for (String text = reader.readLine(); text != null; text = reader.readLine()) {
             bounded.lineEnded();
             number++;
@@ -33,14 +44,9 @@ final class JsonLines extends Lines {
         return null;
     }
 
-    @Override
-    long number() {
-        return number;
-    }
-
     private Line line(String text) {
-        if (isForeign(text)) {
-            return foreign();
+        if (TextFiles.isUndecodable(text)) {
+            return new Line.Bad(number, TextFiles.WRONG_ENCODING);
         }
         Kind known = kind == null ? Kind.ofJson(text) : kind;
         kind = known;

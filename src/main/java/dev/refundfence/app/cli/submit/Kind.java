@@ -1,8 +1,9 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.files.Columns;
+import dev.refundfence.app.files.CsvRow;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -10,32 +11,34 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * What the lines of a file are; all of one file are the same, because a payment must be known before its refunds.
  *
- * @param needed columns that a CSV file must have
- * @param optional columns that it may have
+ * @param columns those of a CSV file
  * @param type what a JSON line is read as
  * @param ofRow what a CSV line is read as
  */
-record Kind(List<String> needed, List<String> optional, Class<? extends Order> type, Function<CsvRow, Order> ofRow) {
+record Kind(Columns columns, Class<? extends Order> type, Function<CsvRow, Order> ofRow) {
 
     static final Kind REFUNDS = new Kind(
-            List.of("operation_key", "payment_id", "amount_minor", "currency"),
-            List.of("reason"),
+            new Columns(List.of("operation_key", "payment_id", "amount_minor", "currency"), List.of("reason")),
             RefundLine.class,
             RefundLine::of);
     static final Kind PAYMENTS = new Kind(
-            List.of("payment_id", "provider", "provider_payment_id", "captured_minor", "currency"),
-            List.of("provider_account"),
+            new Columns(
+                    List.of("payment_id", "provider", "provider_payment_id", "captured_minor", "currency"),
+                    List.of("provider_account")),
             PaymentLine.class,
             PaymentLine::of);
 
     /** By the names in a CSV file's head, in any order. Refuses a head that is neither's with an {@link IllegalArgumentException}. */
-    static Kind ofHead(List<String> head) {
-        return Stream.of(REFUNDS, PAYMENTS)
-                .filter(kind -> kind.fits(head))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("the first line must name the columns with commas between, "
-                                + REFUNDS + " or " + PAYMENTS + ", but is " + String.join(",", head)));
+    static Kind ofHeader(List<String> header) {
+        boolean isPayments = !header.contains("operation_key")
+                && (header.contains("captured_minor") || header.contains("provider_payment_id"));
+        Kind kind = isPayments ? PAYMENTS : REFUNDS;
+        List<String> faults = kind.columns.faults(header);
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(
+                    String.join("; ", faults) + ". The header must be " + REFUNDS.columns + " or " + PAYMENTS.columns);
+        }
+        return kind;
     }
 
     /** By the fields of a JSON line; a line that tells nothing is read as a refund, and found faulty as such. */
@@ -46,16 +49,5 @@ record Kind(List<String> needed, List<String> optional, Class<? extends Order> t
         } catch (JacksonException broken) {
             return REFUNDS;
         }
-    }
-
-    private boolean fits(List<String> head) {
-        return head.containsAll(needed)
-                && head.stream().allMatch(name -> needed.contains(name) || optional.contains(name));
-    }
-
-    /** The head of a CSV file; what may be missing stands in brackets. */
-    @Override
-    public String toString() {
-        return String.join(",", needed) + "[," + String.join(",", optional) + "]";
     }
 }

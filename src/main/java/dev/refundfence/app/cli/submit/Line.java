@@ -16,7 +16,7 @@ sealed interface Line {
     /** {@code fault}: the field and the fix. */
     record Bad(long number, String fault) implements Line {}
 
-    /** Judges what {@code reading} gives, or why it gives nothing: one {@link ProblemException}. */
+    /** Judges what {@code reading} gives, or why it gives nothing. */
     static Line read(long number, Supplier<? extends Order> reading) {
         try {
             Order order = reading.get();
@@ -28,6 +28,8 @@ sealed interface Line {
             return fault == null ? new Good(number, order) : new Bad(number, fault);
         } catch (ProblemException malformed) {
             return new Bad(number, malformed.problem().detail());
+        } catch (IllegalArgumentException malformed) {
+            return new Bad(number, "" + malformed.getMessage());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.refund.Money;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.submit.Answer.What;
+import dev.refundfence.app.files.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -10,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -69,8 +73,35 @@ public final class ResultFile implements AutoCloseable {
         return results;
     }
 
+    /** By line, the code of its last refusal; empty if there are no results with this head. Changes nothing. */
+    public static Map<Long, String> refusals(Path path, Head head) throws IOException {
+        if (!Files.exists(path) || Files.size(path) == 0 || !head(path).equals(head)) {
+            return Map.of();
+        }
+        Map<Long, String> codes = new HashMap<>();
+        try (BufferedReader reader = TextFiles.open(path)) {
+            reader.lines().skip(1).flatMap(text -> parse(text).stream()).forEach(result -> {
+                if (result.code() == null) {
+                    codes.remove(result.line());
+                } else {
+                    codes.put(result.line(), result.code());
+                }
+            });
+        }
+        return codes;
+    }
+
+    /** Empty for a line that was written in part, as on a full disk. It is asked for again, which is always safe. */
+    private static Optional<Result> parse(String text) {
+        try {
+            return Optional.of(Json.read(text, Result.class));
+        } catch (JacksonException torn) {
+            return Optional.empty();
+        }
+    }
+
     private static Head head(Path path) throws IOException {
-        try (BufferedReader reader = Files.newBufferedReader(path)) {
+        try (BufferedReader reader = TextFiles.open(path)) {
             String first = reader.readLine();
             if (first != null && first.startsWith(FIRST_FIELD)) {
                 return Json.read(first, Head.class);
@@ -126,22 +157,17 @@ public final class ResultFile implements AutoCloseable {
         BufferedReader reader = new BufferedReader(Channels.newReader(file.getChannel(), StandardCharsets.UTF_8));
         reader.readLine();
         for (String text = reader.readLine(); text != null; text = reader.readLine()) {
-            readTaken(text, earlier);
+            parse(text).ifPresent(result -> readTaken(result, earlier));
         }
         file.seek(end);
     }
 
-    private void readTaken(String text, Tally earlier) {
-        try {
-            Result result = Json.read(text, Result.class);
-            What what = What.valueOf(result.answer().toUpperCase(Locale.ROOT));
-            // A refusal may end, because a payment was registered since: such lines are asked again.
-            if (what.isTaken() && !isTaken(result.line())) {
-                taken.set((int) result.line());
-                earlier.count(Answer.of(what));
-            }
-        } catch (JacksonException torn) {
-            // By a full disk. Its line is asked for again, which is always safe.
+    private void readTaken(Result result, Tally earlier) {
+        What what = What.valueOf(result.answer().toUpperCase(Locale.ROOT));
+        // A refusal may end, because a payment was registered since: such lines are asked again.
+        if (what.isTaken() && !isTaken(result.line())) {
+            taken.set((int) result.line());
+            earlier.count(Answer.of(what));
         }
     }
 

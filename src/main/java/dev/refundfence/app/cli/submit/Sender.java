@@ -2,6 +2,7 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
+import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.services.ServiceMissingException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -37,36 +38,36 @@ final class Sender {
     /** The answer; null if there was none before the stop or the end of patience. */
     @Nullable
     Answer ask(Order order) {
-        long begun = System.nanoTime();
-        for (int tries = 0; !stop.isAsked(); tries++) {
-            switch (once(order)) {
-                case Heard.Certain certain -> {
-                    lastAnswer = System.nanoTime();
-                    news.accept("");
-                    return certain.answer();
-                }
-                case Heard.Again again -> {
-                    Duration wait = wait(tries, again.retryAfter());
-                    news.accept("(" + again.why() + ": asking again)");
-                    Duration until = Duration.ofNanos(System.nanoTime() - begun).plus(wait);
-                    if (until.compareTo(patience) > 0) {
-                        giveUp(begun);
-                        return null;
-                    }
-                    stop.comesWithin(wait);
-                }
-            }
-        }
-        return null;
+        Reply reply = send(order.call());
+        return reply != null && Heard.of(reply, order) instanceof Heard.Certain certain ? certain.answer() : null;
     }
 
-    private Heard once(Order order) {
-        Call call = order.call();
-        try {
-            return Heard.of(connection.send(call), order);
-        } catch (ServiceMissingException unknown) {
-            return new Heard.Again("no answer from " + connection.url(), null);
+    /** The first reply that is no reason to try again; null as above. */
+    @Nullable
+    Reply send(Call call) {
+        long begun = System.nanoTime();
+        for (int tries = 0; !stop.isAsked(); tries++) {
+            Heard.Again again;
+            try {
+                Reply reply = connection.send(call);
+                again = Heard.again(reply);
+                if (again == null) {
+                    lastAnswer = System.nanoTime();
+                    news.accept("");
+                    return reply;
+                }
+            } catch (ServiceMissingException unknown) {
+                again = new Heard.Again("no answer from " + connection.url(), null);
+            }
+            Duration wait = wait(tries, again.retryAfter());
+            news.accept("(" + again.why() + ": asking again)");
+            if (Duration.ofNanos(System.nanoTime() - begun).plus(wait).compareTo(patience) > 0) {
+                giveUp(begun);
+                return null;
+            }
+            stop.comesWithin(wait);
         }
+        return null;
     }
 
     private static Duration wait(int tries, @Nullable Duration askedFor) {

@@ -3,10 +3,12 @@ package dev.refundfence.app.cli.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.app.files.BoundedReader;
 import dev.refundfence.http.Calls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckTest {
 
@@ -52,14 +56,32 @@ class CheckTest {
                 .isEqualTo(new Check(3, 0, List.of(), 1, true));
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8,','", "UTF-8,;", "UTF-16LE,'\t'", "UTF-16BE,','"})
+    void file_is_read_as_a_spreadsheet_saves_it(Charset encoding, char delimiter) throws IOException {
+        String text =
+                "\uFEFF\r\nOPERATION_KEY, Payment_Id ,amount_minor,currency,,\r\n,,,,,\r\nr-1,p,5,EUR,,\r\nr-2,p,5,EUR,,x\r\n";
+
+        Check check = Check.of(
+                InputFile.of(
+                        "-",
+                        new ByteArrayInputStream(text.replace(',', delimiter).getBytes(encoding))),
+                line -> {});
+
+        assertThat(check.lines()).isEqualTo(1);
+        assertThat(check.faults()).singleElement().asString().startsWith("line 5: column 6 has a value but no name");
+    }
+
     @Test
-    void head_that_says_neither_refunds_nor_payments_is_refused_with_both() {
-        assertThatThrownBy(() -> check("operation_key;payment_id;amount_minor;currency\nr-1;pay-1;5;EUR\n"))
-                .hasMessageContaining("operation_key,payment_id,amount_minor,currency[,reason]")
-                .hasMessageContaining("payment_id,provider,provider_payment_id,captured_minor,currency")
-                .hasMessageContaining("but is operation_key;payment_id");
-        assertThatThrownBy(() -> check("operation_key,payment_id,amount_minor,currency,priority\n"))
-                .hasMessageContaining("but is operation_key,payment_id,amount_minor,currency,priority");
+    void wrong_header_is_refused_with_each_column_by_name() {
+        assertThatThrownBy(() -> check("operation_key,payment_id,amount,currency,CURRENCY\n"))
+                .hasMessageContainingAll(
+                        "missing columns: amount_minor; unknown columns: amount; repeated columns: currency",
+                        "operation_key,payment_id,amount_minor,currency[,reason]",
+                        "payment_id,provider,provider_payment_id,captured_minor,currency");
+        assertThatThrownBy(() -> check("")).hasMessageContaining("the file is empty");
+        assertThatThrownBy(() -> check("PK\3\4\0\0")).hasMessageContaining("not UTF-8");
+        assertThatThrownBy(() -> check("\"open")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -67,7 +89,7 @@ class CheckTest {
         assertThat(check(HEAD + "r-1,pay-1,5,EUR\nr-2,pay-1,0,EUR,\nr-3,pay-1,5,euro,\n")
                         .faults())
                 .satisfiesExactly(
-                        columns -> assertThat(columns).startsWith("line 2: it has 4 columns and the head has 5"),
+                        columns -> assertThat(columns).startsWith("line 2: it has 4 columns and the header has 5"),
                         amount -> assertThat(amount).startsWith("line 3: amount_minor must be 1 to"),
                         currency -> assertThat(currency).startsWith("line 4: currency must be an upper-case ISO 4217"));
         assertThat(check("""

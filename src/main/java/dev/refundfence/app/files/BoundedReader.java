@@ -1,23 +1,24 @@
-package dev.refundfence.app.cli.submit;
+package dev.refundfence.app.files;
 
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 
 /** Ends where a line does not: a quote that was never closed must not bring a whole file into memory. */
-final class BoundedReader extends FilterReader {
+public final class BoundedReader extends FilterReader {
 
     /** In characters: more than the longest body, with room for what others read ahead. */
-    static final int LONGEST_LINE = 256 * 1024;
+    public static final int LONGEST_LINE = 256 * 1024;
 
     private long sinceLine;
 
-    BoundedReader(Reader reader) {
+    /** Closing this closes {@code reader}. */
+    public BoundedReader(Reader reader) {
         super(reader);
     }
 
     /** A line has ended. */
-    void lineEnded() {
+    public void lineEnded() {
         sinceLine = 0;
     }
 

@@ -1,0 +1,125 @@
+package dev.refundfence.app.files;
+
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/** CSV with a header, as spreadsheets save it, read row by row. Used by one thread at a time. */
+public final class CsvFile implements Closeable {
+
+    private final BoundedReader reader;
+    private final char delimiter;
+    private final CSVParser parser;
+    private final Iterator<CSVRecord> records;
+    private final List<String> header;
+    private boolean broken;
+
+    /** Reads the header of a text from {@link TextFiles#open}; an {@link IllegalArgumentException} if there is none. */
+    public CsvFile(BufferedReader text) throws IOException {
+        // No column's name holds one of these, so the first one in the file is its delimiter.
+        delimiter = (char) TextFiles.preview(text)
+                .chars()
+                .filter(c -> ",;\t".indexOf(c) >= 0)
+                .findFirst()
+                .orElse(',');
+        reader = new BoundedReader(text);
+        parser = CSVParser.parse(
+                reader, CSVFormat.RFC4180.builder().setDelimiter(delimiter).get());
+        records = parser.iterator();
+        try {
+            header = readHeader();
+        } catch (IOException wrong) {
+            text.close();
+            throw new IllegalArgumentException("the header cannot be read: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private List<String> readHeader() throws IOException {
+        List<String> names = nextCells();
+        if (names.isEmpty()) {
+            throw new IOException("the file is empty");
+        }
+        if (names.stream().anyMatch(TextFiles::isUndecodable)) {
+            throw new IOException(TextFiles.WRONG_ENCODING);
+        }
+        return names.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).toList();
+    }
+
+    /** The columns' names in lower case. Spreadsheets also save columns without a name; these must be empty. */
+    public List<String> header() {
+        return header.stream().filter(name -> !name.isEmpty()).toList();
+    }
+
+    /** The next row that is not empty; null at the end, and after a row whose end cannot be found. */
+    public @Nullable CsvRow next() {
+        try {
+            List<String> cells = broken ? List.of() : nextCells();
+            Map<String, String> fields = new HashMap<>();
+            for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
+                fields.put(header.get(i), cells.get(i).strip());
+            }
+            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), fields, fault(cells));
+        } catch (IOException unreadable) {
+            broken = true;
+            return new CsvRow(parser.getRecordNumber() + 1, Map.of(), "" + unreadable.getMessage());
+        }
+    }
+
+    private List<String> nextCells() throws IOException {
+        try {
+            while (records.hasNext()) {
+                List<String> cells = records.next().toList();
+                reader.lineEnded();
+                if (!cells.stream().allMatch(String::isBlank)) {
+                    return cells;
+                }
+            }
+            return List.of();
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
+    }
+
+    private @Nullable String fault(List<String> cells) {
+        if (cells.stream().anyMatch(this::holdsRow)) {
+            return "a field in quotes goes on over the end of the line, and what follows looks like a line of its own:"
+                    + " close the quotes, or take the line break out";
+        }
+        if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
+            return TextFiles.WRONG_ENCODING;
+        }
+        if (cells.size() != header.size()) {
+            return "it has " + cells.size() + " columns and the header has " + header.size()
+                    + "; a field that contains the delimiter needs quotes around it";
+        }
+        for (int i = 0; i < cells.size(); i++) {
+            if (header.get(i).isEmpty() && !cells.get(i).isBlank()) {
+                return "column " + (i + 1) + " has a value but no name in the header; name it or remove it";
+            }
+        }
+        return null;
+    }
+
+    /** Two quotes left open in two rows are one valid field to CSV, and the second row would be lost in it. */
+    private boolean holdsRow(String cell) {
+        return cell.lines().count() > 1
+                && cell.lines()
+                        .anyMatch(
+                                line -> line.chars().filter(c -> c == delimiter).count() >= header().size() - 1);
+    }
+
+    @Override
+    public void close() throws IOException {
+        parser.close();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.http.CallProblem;
+import dev.refundfence.http.Calls;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.store.ProposalSummary;
+import dev.refundfence.store.Reviews;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Proposes and approves for many refunds in one request. Each goes through the {@link Desk} in a transaction of its own, so it is fenced as
+ * a single one is, and one that is refused does not hold up the others.
+ */
+@RestController
+@RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
+class BulkController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BulkController.class);
+
+    private final Reviews reviews;
+    private final Desk desk;
+
+    BulkController(Reviews reviews, Desk desk) {
+        this.reviews = reviews;
+        this.desk = desk.forBulk();
+    }
+
+    /** An approval never selects by a filter: that could match a proposal which the approver has not seen. */
+    record ApprovalsBody(List<Approval> proposals) {}
+
+    /** {@code effect}: as it was shown with the proposal. */
+    record Approval(long id, String effect) {}
+
+    /** What became of one refund. {@code status}: as in {@link Desk.Outcome}, or {@code refused} with the problem's code and detail. */
+    record Result(
+            String scope,
+            String operationKey,
+            @Nullable Long id,
+            String status,
+            @Nullable String code,
+            @Nullable String detail) {}
+
+    @PostMapping("/reviews/resolutions")
+    String resolve(HttpServletRequest request, Principal operator) {
+        BulkResolutionBody body = Calls.readBody(request, BulkResolutionBody.class);
+        DeskPage<BulkResolutionBody.Target> targets = body.select(reviews);
+        List<Result> results = new ArrayList<>();
+        for (BulkResolutionBody.Target target : targets.items()) {
+            results.add(decide(
+                    target.scope(),
+                    target.operationKey(),
+                    null,
+                    () -> desk.resolve(
+                            ReviewController.key(target.scope(), target.operationKey()),
+                            body.about(target),
+                            operator.getName())));
+        }
+        return DeskJson.write(new DeskPage<>(results, targets.nextCursor()));
+    }
+
+    @GetMapping("/resolutions")
+    String show(@RequestParam(defaultValue = "") String ids) {
+        if (!ids.matches("[0-9,]+")) {
+            throw DeskPage.wrong("ids must be the ids of proposals, with commas between");
+        }
+        List<Long> wanted = Stream.of(ids.split(",", -1))
+                .map(id -> DeskPage.number("each of ids", id))
+                .toList();
+        return DeskJson.write(Map.of("items", find(wanted)));
+    }
+
+    @PostMapping("/resolutions/approve")
+    String approve(HttpServletRequest request, Principal operator) {
+        List<Approval> approvals = checked(
+                "proposals", Calls.readBody(request, ApprovalsBody.class).proposals());
+        List<ProposalSummary> proposals =
+                find(approvals.stream().map(Approval::id).toList());
+        List<Result> results = new ArrayList<>();
+        for (int i = 0; i < approvals.size(); i++) {
+            Approval approval = approvals.get(i);
+            results.add(decide(
+                    proposals.get(i).scope(),
+                    proposals.get(i).operationKey(),
+                    approval.id(),
+                    () -> desk.approve(approval.id(), approval.effect(), operator.getName())));
+        }
+        return DeskJson.write(Map.of("items", results));
+    }
+
+    /** One for each id, in the same order. */
+    private List<ProposalSummary> find(List<Long> ids) {
+        Map<Long, ProposalSummary> found =
+                reviews.proposals(ids).stream().collect(Collectors.toMap(ProposalSummary::id, proposal -> proposal));
+        return ids.stream()
+                .map(id -> Optional.ofNullable(found.get(id))
+                        .orElseThrow(() -> new ProblemException(CallProblem.NOT_FOUND, "there is no proposal " + id)))
+                .toList();
+    }
+
+    private static Result decide(String scope, String key, @Nullable Long id, Supplier<Desk.Outcome> decision) {
+        try {
+            Desk.Outcome outcome = decision.get();
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
+            return new Result(scope, key, outcome.id(), outcome.status(), null, null);
+        } catch (ProblemException refused) {
+            return new Result(
+                    scope,
+                    key,
+                    id,
+                    "refused",
+                    refused.problem().code(),
+                    refused.problem().detail());
+        }
+    }
+
+    static <T> List<T> checked(String field, List<T> items) {
+        if (items.isEmpty() || items.size() > Reviews.LONGEST_PAGE || items.contains(null)) {
+            throw StrictJson.invalid(field + " must be a list of 1 to " + Reviews.LONGEST_PAGE + " objects");
+        }
+        return items;
+    }
+}

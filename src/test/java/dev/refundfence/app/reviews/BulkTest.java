@@ -1,0 +1,139 @@
+package dev.refundfence.app.reviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.reviews.Caller.Said;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One decision about many reviews, over HTTP and by the command line. */
+@Tag("service")
+class BulkTest {
+
+    private static final String PROPOSE = "/operator/v1/reviews/resolutions";
+    private static final String APPROVE = "/operator/v1/resolutions/approve";
+
+    private final DeskHouse house = DeskHouse.shared();
+    private final String cause = "cause-" + UUID.randomUUID();
+
+    @TempDir
+    Path home;
+
+    @Test
+    void second_person_approves_exactly_what_was_shown_and_may_repeat_it() throws IOException {
+        List<String> keys = List.of(waiting(100, "EUR"), waiting(250, "EUR"), waiting(7, "JPY"));
+        assertThat(resolveAll("--review-reason=" + cause)).contains("awaiting_approval: 3", "exit 0");
+        String shown = house.command(home, "bob", "review", "approve-all", "--review-reason", cause);
+        String ids = shown.replaceFirst("(?s).*--proposals ([\\d,]+).*", "$1");
+        String total = "send 3.50 EUR, send 7 JPY";
+        String later = waiting(900, "EUR");
+        assertThat(resolveAll(later)).contains("awaiting_approval: 1");
+
+        assertThat(shown).contains("ticket 7", "--effect '" + total + "'", "exit 2");
+        assertThat(approveAll("ann", ids, total)).contains("own_resolution", "refused: 3", "exit 1");
+        assertThat(approveAll("bob", ids, "send 3.50 EUR")).contains("nothing was approved", "exit 1");
+        assertThat(keys).extracting(house::state).containsOnly("manual_review");
+        assertThat(approveAll("bob", ids, total)).contains("applied: 3", "exit 0");
+        assertThat(approveAll("bob", ids, total)).contains("applied: 3", "exit 0");
+        assertThat(keys).extracting(house::state).containsOnly("ready");
+        assertThat(keys).extracting(house::lastActor).containsOnly("ann, approved by Bob");
+        assertThat(house.state(later)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void each_refund_is_judged_by_itself_at_the_approval_and_none_is_small_enough_for_one_person() {
+        List<String> keys = List.of(waiting(1, "TWD"), waiting(1, "TWD"), waiting(2, "TWD"), waiting(1, "TWD"));
+        Said proposed = propose("ann", "'review_reason':'" + cause + "','provider':'ledger'");
+        house.as("ann").resolve(keys.get(0), "send_again");
+        house.sendsWereBegun(house.job(keys.get(1)), "1 SECOND");
+        String approvals = proposed.body().findValues("id").stream()
+                .map(id -> "{\"id\":" + id + ",\"effect\":\"release 0.01 TWD\"}")
+                .collect(Collectors.joining(",", "{\"proposals\":[", "]}"));
+
+        assertThat(results(proposed)).containsOnly("awaiting_approval");
+        assertThat(results(house.as("bob").post(APPROVE, approvals)))
+                .containsExactly("review_changed", "too_early", "review_changed", "applied");
+        assertThat(keys)
+                .extracting(house::state)
+                .containsExactly("manual_review", "manual_review", "manual_review", "failed");
+    }
+
+    @Test
+    void named_refund_is_fenced_on_the_attempt_that_was_seen() {
+        String targets =
+                String.join(",", target(waiting(1, "EUR"), 0), target("nobody", 1), target(waiting(1, "EUR"), 1));
+
+        assertThat(results(propose("ann", "'refunds':[" + targets + "]")))
+                .containsExactly("review_changed", "not_found", "awaiting_approval");
+    }
+
+    @Test
+    void wrong_request_or_role_stores_nothing() throws IOException {
+        String key = waiting(1, "EUR");
+        String first = "'refunds':[" + target(key, 1);
+
+        for (String selection : List.of(
+                "'provider':'ledger'",
+                first + ",null]",
+                first + "," + target("x", -1) + "]",
+                first + "],'provider':'x'")) {
+            assertThat(propose("ann", selection).brief()).isEqualTo("400 body_invalid");
+        }
+        assertThat(propose("vera", first + "]").brief()).isEqualTo("403 role_missing");
+        assertThat(house.as("rita").post(APPROVE, "{}").brief()).isEqualTo("403 role_missing");
+        assertThat(results(propose("ann", "'review_reason':'" + cause + "','provider':'other'")))
+                .isEmpty();
+        assertThat(resolveAll("--provider=ledger")).contains("say which reviews", "exit 2");
+        assertThat(house.command(home, "bob", "review", "approve-all", key)).contains("none of these reviews waits");
+    }
+
+    /** With a review reason that no other test has. */
+    private String waiting(long minor, String currency) {
+        String key = house.inReview(minor, currency);
+        house.sql
+                .sql("UPDATE refund_jobs SET review_reason = ? WHERE operation_key = ?")
+                .params(cause, key)
+                .update();
+        return key;
+    }
+
+    private static String target(String key, int attempt) {
+        return "{'scope':'desk-shop','operation_key':'" + key + "','attempt':" + attempt + "}";
+    }
+
+    private Said propose(String operator, String selection) {
+        String body = "{'resolution':'confirm_nothing_moved','evidence':'e','reason':'r'," + selection + "}";
+        return house.as(operator).post(PROPOSE, body.replace('\'', '"'));
+    }
+
+    private static List<String> results(Said said) {
+        return said.body()
+                .required("items")
+                .valueStream()
+                .map(item ->
+                        item.path(item.hasNonNull("code") ? "code" : "status").asString())
+                .toList();
+    }
+
+    private String resolveAll(String selection) throws IOException {
+        return house.command(
+                home,
+                "ann",
+                "review",
+                "resolve-all",
+                selection,
+                "--resolution=send_again",
+                "--evidence=ticket 7",
+                "--reason=topped up");
+    }
+
+    private String approveAll(String operator, String ids, String effect) throws IOException {
+        return house.command(home, operator, "review", "approve-all", "--proposals", ids, "--effect", effect);
+    }
+}
