@@ -84,7 +84,10 @@ public record RefundsProperties(
         }
 
         static String where(@Nullable String url) {
-            return String.valueOf(url).replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
+            return String.valueOf(url)
+                    .replaceFirst("\\?.*", "")
+                    .replaceFirst("//[^/]*@", "//")
+                    .replaceAll("(?i)(password\\d?=)[^,)]*", "$1***");
         }
 
         @Override

@@ -37,7 +37,8 @@ public enum Resolution {
             case CONFIRM_SUCCEEDED -> "book " + moved;
             case CONFIRM_NOTHING_MOVED -> "release " + ordered;
             case SEND_AGAIN -> "send " + ordered;
-            case LOOK_UP_AGAIN, DISMISS -> "none";
+            case DISMISS -> "dismiss " + ordered;
+            case LOOK_UP_AGAIN -> "none";
         };
     }
 

@@ -30,11 +30,14 @@ public sealed interface ResolutionAnswer {
     /** The provider's refund of that id belongs to another refund. */
     record Ambiguous(String providerRefundId) implements ResolutionAnswer {}
 
-    /** The provider said that other money moved than was ordered, and the proposal does not name it. */
+    /** The provider said that another currency moved than was ordered, and the proposal names none. */
     record OtherMoneyMoved(Money moved) implements ResolutionAnswer {}
 
     /** The database may have lost a send of this refund, and the provider was not asked since. */
     record LookUpFirst() implements ResolutionAnswer {}
+
+    /** The refund's provider is not configured here, so its promises cannot be checked. */
+    record ProviderUnknown(String provider) implements ResolutionAnswer {}
 
     /** Nobody approves what he proposed himself. */
     record OwnResolution() implements ResolutionAnswer {}

@@ -58,9 +58,9 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
         return sends && ground.isKeyTooOld(job.getFirstSentAt(), contract.resendWindow()) ? new KeyTooOld() : null;
     }
 
-    // A person may overrule the provider's answer, but not by leaving a field out.
+    // A person may overrule the currency in the provider's answer, but only by naming one.
     private @Nullable ResolutionAnswer overlookedMismatch(Proposal.@Nullable Moved moved) {
-        if (moved == null) {
+        if (moved == null || moved.currency() != null) {
             return null;
         }
         Money told = sql.select(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, PROVIDER_OBSERVATIONS.CURRENCY)
@@ -72,7 +72,7 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
                 .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
                 .limit(1)
                 .fetchOne(Records.mapping(Money::new));
-        return told == null || moved.money(told).equals(moved.money(StoredRefund.amount(job)))
+        return told == null || told.currency().equals(job.getCurrency())
                 ? null
                 : new ResolutionAnswer.OtherMoneyMoved(told);
     }

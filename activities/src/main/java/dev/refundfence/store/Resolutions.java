@@ -119,17 +119,10 @@ public final class Resolutions {
     }
 
     private @Nullable ResolutionAnswer refusal(DSLContext sql, RefundJobsRecord job, Proposal proposal) {
-        return new ResolutionJudge(sql, job, contract(job)).refusal(proposal);
-    }
-
-    private ProviderContract contract(RefundJobsRecord job) {
         ProviderContract contract = contracts.apply(job.getProvider());
-        if (contract == null) {
-            throw new IllegalStateException("provider '" + job.getProvider() + "' of refund " + StoredRefund.key(job)
-                    + " is not configured here, so nobody can say how long its sends are under way: set"
-                    + " refunds.providers." + job.getProvider() + ".type and .base-url");
-        }
-        return contract;
+        return contract == null
+                ? new ResolutionAnswer.ProviderUnknown(job.getProvider())
+                : new ResolutionJudge(sql, job, contract).refusal(proposal);
     }
 
     private static Ending<ResolutionAnswer> apply(

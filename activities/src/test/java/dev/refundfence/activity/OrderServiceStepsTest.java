@@ -104,8 +104,8 @@ class OrderServiceStepsTest {
 
         assertThat(answer).isInstanceOfSatisfying(AcceptAnswer.AlreadyAccepted.class, stored -> {
             assertThat(stored.refund().status().state()).isEqualTo(RefundState.READY);
-            assertThat(stored.refund().request())
-                    .isEqualTo(((RefundOrders.Parsed) RefundOrders.parse(order)).request());
+            assertThat(RefundOrders.of(stored.refund().request()))
+                    .isEqualTo(new RefundOrder("shop", "known-1", "known", 600, "EUR", null, 1, Map.of()));
         });
     }
 

@@ -196,6 +196,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return switch (answer) {
             case ResolutionAnswer.OtherMoneyMoved other -> "other money moved";
             case ResolutionAnswer.LookUpFirst first -> "look up first";
+            case ResolutionAnswer.ProviderUnknown unknown -> "provider unknown";
             case ResolutionAnswer.Applied a -> "applied";
             case ResolutionAnswer.ReviewChanged c -> "review changed";
             case ResolutionAnswer.TooEarly e -> "too early";

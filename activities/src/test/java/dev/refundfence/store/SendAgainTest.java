@@ -39,6 +39,7 @@ class SendAgainTest {
         assertThat(sendAgain(review, StoreFixture.CONTRACT))
                 .as("where refusals are final")
                 .isEqualTo(new ResolutionAnswer.KeyTooOld());
+        assertThat(sendAgain(review, null)).isEqualTo(new ResolutionAnswer.ProviderUnknown("ledger"));
         assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());

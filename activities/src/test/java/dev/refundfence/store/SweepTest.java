@@ -110,7 +110,7 @@ class SweepTest {
     }
 
     @Test
-    void request_comes_back_as_it_was_made() {
+    void request_comes_back_without_its_callers_text() {
         RefundRequest request = new RefundRequest(
                 StoreFixture.request(store.payment(), 1_500).key(),
                 store.payment(),
@@ -119,7 +119,12 @@ class SweepTest {
         store.acceptances.accept(request);
         store.rows.changeTime(
                 store.rows.jobId(request.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
-        assertThat(sweeps.overdue(10, Duration.ofSeconds(30))).containsExactly(request);
+        assertThat(sweeps.overdue(10, Duration.ofSeconds(30)))
+                .containsExactly(new RefundRequest(
+                        request.key(),
+                        request.paymentId(),
+                        request.amount(),
+                        new RefundRequest.Extras(null, 2, Map.of())));
     }
 
     @Test

@@ -117,6 +117,10 @@ final class Desk {
                 throw new ProblemException(
                         DeskProblem.DATABASE_CHANGED,
                         "the database changed servers and may have lost a send: once it is resumed with --new-database, use look_up_again first");
+            case ResolutionAnswer.ProviderUnknown(String name) ->
+                throw new ProblemException(
+                        DeskProblem.PROVIDER_UNKNOWN,
+                        "the refund's provider is not configured here: set or enable refunds.providers." + name);
             case OwnResolution own ->
                 throw new ProblemException(DeskProblem.OWN_RESOLUTION, "another person must approve what you proposed");
             case NotFound none ->

@@ -22,6 +22,7 @@ enum DeskProblem implements ProblemCode {
     TOO_EARLY(409, "Too early"),
     KEY_TOO_OLD(409, "Key too old"),
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
+    PROVIDER_UNKNOWN(409, "Provider unknown"),
     DATABASE_CHANGED(409, "Database changed"),
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 

@@ -19,6 +19,7 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,17 @@ class RealCasesIT {
         assertThatThrownBy(() -> stale.getResult(1, TimeUnit.MINUTES, RefundResult.class))
                 .rootCause()
                 .hasMessageContaining(FailureTypes.WRONG_DATABASE);
+    }
+
+    @Test
+    void signed_read_is_answered_while_its_tables_take_no_writes() throws SQLException {
+        takes("backup", "eur");
+        try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
+                var statement = backup.createStatement()) {
+            statement.execute("LOCK TABLES request_nonces READ, payments READ");
+
+            assertThat(caller.get("/v1/payments/backup").status()).isEqualTo(200);
+        }
     }
 
     private static void takes(String payment, String currencyAtStripe) {

@@ -12,7 +12,6 @@ import static dev.refundfence.workflow.Given.rescheduled;
 import static dev.refundfence.workflow.Given.running;
 import static dev.refundfence.workflow.Given.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.ClaimAnswer;
@@ -20,7 +19,6 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.workflow.contract.ClaimActivity.ClaimRequest;
 import dev.refundfence.workflow.contract.RefundResult;
-import io.temporal.failure.CanceledFailure;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -130,13 +128,14 @@ class ClaimTest {
     }
 
     @Test
-    void a_run_that_is_cancelled_ends_and_leaves_the_refund_to_the_sweep() {
+    void a_run_that_is_cancelled_goes_on() {
         script.on("accept", alreadyAccepted(inReview(2)));
         try (Stage stage = Stage.with(script)) {
             var run = stage.start(Given.ORDER);
             stage.environment.sleep(Duration.ofMinutes(1));
             run.cancel();
-            assertThatThrownBy(() -> run.getResult(RefundResult.class)).hasCauseInstanceOf(CanceledFailure.class);
+            stage.environment.sleep(Duration.ofMinutes(1));
+            assertThat(run.describe().getCloseTime()).isNull();
         }
         assertThat(script.steps()).containsExactly("accept");
     }
