@@ -337,4 +337,11 @@ class RefundsPropertiesTest {
                 .content()
                 .contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
     }
+
+    @Test
+    void password_among_the_hosts_properties_is_not_shown() {
+        assertThat(RefundsProperties.Db.where("jdbc:mysql://(host=db,password=hidden)/refunds"))
+                .contains("host=db")
+                .doesNotContain("hidden");
+    }
 }

@@ -89,22 +89,20 @@ public final class OpenCounts {
                 .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()))
                 .groupBy(REFUND_JOBS.REVIEW_REASON)
                 .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
-        reviews.put(
-                OpenReview.SUCCEEDED_AFTER_FAILED,
-                verified(sql, new VerifyEnd.Confirmed(), REFUND_JOBS.STATE.eq(RefundState.FAILED.word())));
+        reviews.put(OpenReview.SUCCEEDED_AFTER_FAILED, succeededAfterFailed(sql));
         for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
             reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
         }
         return reviews;
     }
 
-    private static long verified(DSLContext sql, VerifyEnd end, Condition still) {
+    private static long succeededAfterFailed(DSLContext sql) {
         return sql.select(DSL.countDistinct(REFUND_JOBS.ID))
                 .from(REFUND_ATTEMPTS)
                 .join(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
-                .where(REFUND_ATTEMPTS.ENDED_AS.eq(end.word()))
-                .and(still)
+                .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyEnd.Confirmed().word()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
                 .fetchSingle()
                 .value1();
     }

@@ -1,8 +1,5 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
-
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundState;
@@ -18,7 +15,6 @@ import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
-import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,18 +65,6 @@ public final class Resolutions {
                 same == null || ProposedResolution.isReplaced(sql, same)
                         ? ProposedResolution.add(sql, proposal)
                         : new ProposedResolution(same.getId(), proposal));
-    }
-
-    /** What a proposal does to the money, as {@code book 15.00 EUR}; null if there is none of that id. It never changes. */
-    public @Nullable String effect(long id) {
-        return transactions
-                .read(sql -> sql.select(RefundFiles.EFFECT)
-                        .from(REVIEW_RESOLUTIONS)
-                        .join(REFUND_JOBS)
-                        .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                        .where(REVIEW_RESOLUTIONS.ID.eq(id))
-                        .fetchOptional(Record1::value1))
-                .orElse(null);
     }
 
     /** Applies what somebody else proposed, unless a newer proposal has replaced it. May be repeated, also after a {@link CommitUnknownException}. */

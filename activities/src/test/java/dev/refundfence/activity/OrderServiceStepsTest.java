@@ -141,4 +141,13 @@ class OrderServiceStepsTest {
 
         assertThat(steps.accept(order("back-2", "back", 500))).isInstanceOf(AcceptAnswer.Accepted.class);
     }
+
+    @Test
+    void an_order_whose_text_cannot_be_decrypted_is_refused() {
+        payments.register(payment("garbled", "ledger", 5000));
+        assertThat(steps.accept(
+                        new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, null, null, "AAAA")))
+                .extracting("code")
+                .isEqualTo(RefusalCode.SIGNATURE_INVALID);
+    }
 }

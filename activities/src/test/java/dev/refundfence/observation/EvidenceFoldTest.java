@@ -12,6 +12,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReviewReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,5 +212,12 @@ class EvidenceFoldTest {
                             Stream.concat(Stream.of(chosen), order.stream()).toList()));
         }
         return all;
+    }
+
+    @Test
+    void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
+        Declined noMoney = Declined.temporary(ReviewReason.INSUFFICIENT_BALANCE, "low", false);
+        assertThat(EvidenceFold.fold(List.of(new Observation(1, "send", 1L, noMoney, true, Instant.EPOCH)), NOT_SENT))
+                .isEqualTo(NOT_SENT);
     }
 }

@@ -8,6 +8,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.store.Proposal;
+import dev.refundfence.store.ProposalSummary;
 import dev.refundfence.store.ResolutionAnswer;
 import dev.refundfence.store.ResolutionAnswer.AlreadyApplied;
 import dev.refundfence.store.ResolutionAnswer.Ambiguous;
@@ -20,6 +21,7 @@ import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.Resolutions;
 import dev.refundfence.store.Reviews;
+import java.util.List;
 import java.util.Map;
 
 /** What people may decide alone, what they may not, and who is woken after it. Thread-safe. */
@@ -71,10 +73,11 @@ final class Desk {
 
     /** {@code effect}: what the approver was shown that it does to the money. */
     Outcome approve(long id, String effect, String operator) {
-        String proposed = resolutions.effect(id);
-        if (proposed == null) {
+        List<ProposalSummary> found = reviews.proposals(List.of(id));
+        if (found.isEmpty()) {
             return told(new NotFound());
         }
+        String proposed = found.getFirst().effect();
         if (!proposed.equals(effect)) {
             throw new ProblemException(
                     DeskProblem.REVIEW_CHANGED,

@@ -317,4 +317,26 @@ class DeskTest {
                 .query(Long.class)
                 .single();
     }
+
+    @Test
+    void another_currency_needs_two_people_however_small_the_amount() {
+        String key = house.inReview(1, "TWD");
+        assertThat(house.as("ann")
+                        .resolve(
+                                key,
+                                "confirm_succeeded",
+                                ID.formatted(key),
+                                "\"moved_minor\":1,\"moved_currency\":\"KWD\"")
+                        .brief())
+                .isEqualTo("201 awaiting_approval");
+    }
+
+    @Test
+    void viewer_dismisses_no_orphan() {
+        String body = "{\"ids\":[999999],\"reason\":\"seen\"}";
+        assertThat(house.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
+                .isEqualTo("403 role_missing");
+        assertThat(house.as("ann").post("/operator/v1/orphans/dismiss", body).status())
+                .isEqualTo(200);
+    }
 }

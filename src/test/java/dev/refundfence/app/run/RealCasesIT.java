@@ -10,6 +10,7 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
+import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.Payment;
 import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.FailureTypes;
@@ -19,6 +20,7 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
+import io.temporal.client.schedules.ScheduleClient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -188,6 +190,30 @@ class RealCasesIT {
 
             assertThat(caller.get("/v1/payments/backup").status()).isEqualTo(200);
         }
+    }
+
+    @Test
+    void application_has_recorded_its_database_in_the_namespace() {
+        assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        assertThat(ScheduleClient.newInstance(SHOP.temporal.getWorkflowServiceStubs())
+                        .getHandle(TemporalServer.OWNER_SCHEDULE)
+                        .describe()
+                        .getSchedule()
+                        .getState()
+                        .getNote())
+                .contains(owner().sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
+                        .query(String.class)
+                        .single());
+    }
+
+    @Test
+    void payment_takes_no_refund_after_stripe_told_of_its_dispute() {
+        takes("charged_back", "eur");
+        tell(
+                "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
+        assertThat(caller.post("/v1/refunds", "late", OrdersCaller.refundBody("charged_back", 100, "EUR"))
+                        .text("code"))
+                .isEqualTo("payment_disputed");
     }
 
     private static void takes(String payment, String currencyAtStripe) {

@@ -74,10 +74,6 @@ final class OperatorView {
         rest(next);
     }
 
-    boolean wasCancelRefused() {
-        return cancelRefused;
-    }
-
     void refused(RefundResult result) {
         know(new RefundView(result.state(), null, 0, result.code(), null));
         rest("nothing: it was refused");

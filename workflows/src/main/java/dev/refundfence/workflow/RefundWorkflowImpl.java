@@ -64,6 +64,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private final CallStep call = new CallStep(alarm);
     private final OperatorView view;
     private final CompletablePromise<AcceptAnswer> acceptance = Workflow.newPromise();
+    private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
     private RefundOrder order;
     private @Nullable AcceptedRefund stored;
     private @Nullable RefundStatus cancelled;
@@ -84,7 +85,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     @Override
     public RefundResult run(RefundOrder order) {
         // Temporal's cancel carries no signature, so it must not stop a refund.
-        CancellationScope.current().getCancellationRequest().thenApply(reason -> {
+        cancelRequest.thenApply(reason -> {
             view.cancelRefused();
             return reason;
         });
@@ -338,7 +339,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             call.takeLate().forEach(this::store);
             Workflow.await(Workflow::isEveryHandlerFinished);
         }
-        if (view.wasCancelRefused()) {
+        if (cancelRequest.isCompleted()) {
             // The SDK would close this run as "Canceled", whatever it returns.
             steps.replaceRun();
         }

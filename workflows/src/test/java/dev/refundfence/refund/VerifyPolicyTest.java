@@ -154,4 +154,15 @@ class VerifyPolicyTest {
         return VerifyPolicy.decide(
                 closed, new Told(new Unknown("timeout"), List.of(), List.of()), Contracts.USUAL, now);
     }
+
+    @Test
+    void a_look_up_for_a_change_does_not_take_off_a_reported_failure() {
+        var booked = new VerifyPolicy.Closed(RefundState.SUCCEEDED, "re_1", 1, null, List.of("re_1"));
+        var told = new VerifyPolicy.Told(
+                new ProviderOutcome.Succeeded("re_1"),
+                List.of(),
+                List.of(ProviderEvent.CHANGED, new ProviderOutcome.Failed("re_1", "closed")));
+        assertThat(VerifyPolicy.decide(booked, told, ProviderContract.SILENT, Story.START))
+                .isInstanceOf(VerifyEnd.Unconfirmed.class);
+    }
 }

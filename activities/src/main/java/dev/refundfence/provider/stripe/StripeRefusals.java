@@ -26,9 +26,8 @@ final class StripeRefusals {
             "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
                     + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_intent_unexpected_state|payment_not_completed|payment_method_not_available");
 
-    // For errors without a code, by a part of their message; the first match counts. Messages may change, so they never
-    // decide
-    // whether money moved.
+    // For errors without a code, by a part of their message; the first match counts. Wording may change,
+    // so it only picks the name of a refusal and whether a person is asked.
     private static final List<Map.Entry<String, String>> BY_MESSAGE = List.of(
             Map.entry("insufficient", "insufficient_balance"),
             Map.entry("api version", "parameter_invalid"),

@@ -185,7 +185,7 @@ final class RefundRuns {
                 .build();
     }
 
-    private static RefundOrder stored(RefundKey key) {
+    static RefundOrder stored(RefundKey key) {
         return RefundOrder.stored(key.scope().value(), key.operationKey().value());
     }
 

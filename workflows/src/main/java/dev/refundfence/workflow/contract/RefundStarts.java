@@ -101,8 +101,7 @@ public final class RefundStarts {
                         .build())
                 .terminate(CANCEL_REFUSED);
         RefundKey key = WorkflowIds.keyOf(workflowId);
-        RefundOrder stored =
-                RefundOrder.stored(key.scope().value(), key.operationKey().value());
+        RefundOrder stored = RefundRuns.stored(key);
         var unused =
                 WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }
