@@ -33,6 +33,7 @@
     <module>ledger</module>
     <module>examples/order-service</module>
     <module>src</module>
+    <module>benchmark</module>
   </modules>
 
   <properties>
@@ -287,7 +288,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,order-service</excludeArtifactId>
+                  <excludeArtifactId>test-runner,order-service,benchmark</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

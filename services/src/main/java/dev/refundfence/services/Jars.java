@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /** The executable jars of our own services. */
-final class Jars {
+public final class Jars {
     private Jars() {}
 
     static Path application() {
@@ -31,7 +31,7 @@ final class Jars {
      *
      * @throws ServiceMissingException if it is not built
      */
-    static Path unpack(Path jar, Path folder) {
+    public static Path unpack(Path jar, Path folder) {
         if (!Files.isRegularFile(jar)) {
             throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
         }

@@ -1,0 +1,59 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.benchmark.Baseline.Refund;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Five commits and the call, without an engine: no timers, no retries, no second instance. */
+final class BareLoop implements Baseline.Intake {
+    private static final String OPEN = "SELECT operation_key, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
+    private static final String CLAIM =
+            "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
+    private static final String BEGIN_CALL =
+            "UPDATE refund_jobs SET called_at = NOW(6)" + PlainSteps.BY_KEY + " AND called_at IS NULL";
+    private static final String RECORD_ANSWER = "UPDATE refund_jobs SET receipt = ?" + PlainSteps.BY_KEY;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final PlainSteps steps;
+
+    private BareLoop(PlainSteps steps) {
+        this.steps = steps;
+    }
+
+    /** Takes up what the last process left open. */
+    static BareLoop start(PlainSteps steps) throws SQLException {
+        BareLoop loop = new BareLoop(steps);
+        try (Connection connection = steps.pool.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet open = statement.executeQuery(OPEN)) {
+            while (open.next()) {
+                loop.carryOut(new Refund(open.getString(1), open.getLong(2)));
+            }
+        }
+        return loop;
+    }
+
+    @Override
+    public void accept(Refund refund) throws SQLException {
+        steps.store(refund);
+        carryOut(refund);
+    }
+
+    private void carryOut(Refund refund) {
+        threads.execute(() -> {
+            try {
+                steps.commit(CLAIM, refund.key());
+                String receipt = steps.commit(BEGIN_CALL, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
+                steps.commit(RECORD_ANSWER, receipt, refund.key());
+                steps.complete(refund, receipt);
+            } catch (SQLException | IOException | InterruptedException e) {
+                throw new IllegalStateException("left open: " + refund.key(), e);
+            }
+        });
+    }
+}

@@ -1,0 +1,43 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Objects;
+
+/** The process of a contender other than the product. It takes the product's requests, and checks no signature. */
+public final class Baseline {
+    /** A refund's key is also the id of its payment. */
+    public record Refund(String key, long amountMinor) {}
+
+    /** Returns once the refund would survive a crash, and carries it out in the background. */
+    interface Intake {
+        void accept(Refund refund) throws SQLException;
+    }
+
+    private Baseline() {}
+
+    /** The one argument names the design. */
+    public static void main(String[] arguments) throws IOException, SQLException {
+        Design design = Design.valueOf(arguments[0]);
+        PlainSteps steps = new PlainSteps();
+        Intake intake = design == Design.BARE
+                ? BareLoop.start(steps)
+                : NaiveWorkflow.startWorker(steps, design == Design.LOCAL);
+        Http.serve(Integer.parseInt(setting("SERVER_PORT")), exchange -> {
+            if (exchange.getRequestMethod().equals("GET")) {
+                Http.reply(exchange, 200, "{\"status\":\"UP\"}");
+                return;
+            }
+            JsonNode order = Http.JSON.readTree(exchange.getRequestBody());
+            intake.accept(new Refund(
+                    order.path("payment_id").asText(),
+                    order.path("amount_minor").asLong()));
+            Http.reply(exchange, 201, "{\"state\":\"ready\"}");
+        });
+    }
+
+    static String setting(String name) {
+        return Objects.requireNonNull(System.getenv(name), name);
+    }
+}

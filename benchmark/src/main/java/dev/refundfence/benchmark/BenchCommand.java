@@ -1,0 +1,104 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.ServiceMissingException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ./refunds bench}. */
+@Command(
+        name = "./refunds bench",
+        sortOptions = false,
+        showDefaultValues = true,
+        usageHelpWidth = 120,
+        description = "Measures the product against three simpler designs; docs/benchmark.md says how.",
+        footer = {
+            "%nTo profile (a killed JVM writes no recording):",
+            "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
+        })
+public final class BenchCommand implements Callable<Integer> {
+    static final Path HOME = Path.of(System.getProperty("refunds.home", "")).toAbsolutePath();
+
+    enum Leg {
+        THROUGHPUT,
+        LATENCY,
+        CRASH
+    }
+
+    @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
+    Set<Design> only = EnumSet.allOf(Design.class);
+
+    @Option(names = "--skip", split = ",", paramLabel = "LEG", description = "Any of throughput, latency, crash.")
+    Set<Leg> skip = EnumSet.noneOf(Leg.class);
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For all contenders together.")
+    int warmUp = 70;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
+    int rounds = 3;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of full load, for each contender and round.")
+    int seconds = 8;
+
+    @Option(names = "--clients", paramLabel = "N", description = "The backlog: refunds asked for and not yet paid.")
+    int clients = 32;
+
+    @Option(names = "--samples", paramLabel = "N", description = "Of latency, for each contender and round.")
+    int samples = 17;
+
+    @Option(names = "--in-flight", paramLabel = "N", description = "Calls in flight at the kill.")
+    int inFlight = 32;
+
+    @Option(names = "--jvm", paramLabel = "OPTION", description = "One more JVM option for every contender.")
+    List<String> jvm = new ArrayList<>();
+
+    @Option(names = "--product-jvm", paramLabel = "OPTION", description = "One more JVM option for the product.")
+    List<String> productJvm = new ArrayList<>();
+
+    @Option(names = "--product-jar", paramLabel = "FILE", description = "The build of the product to measure.")
+    Path productJar = HOME.resolve("src/target/refunds-exec.jar");
+
+    @Option(names = "--write", description = "Put the table and its picture into docs/benchmark.md.")
+    boolean write;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
+
+    private BenchCommand() {}
+
+    /** The services module stops every process that was started when this JVM ends, however it ends. */
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new BenchCommand())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (warmUp < 0
+                || IntStream.of(rounds, seconds, clients, samples, inFlight).anyMatch(size -> size < 1)) {
+            System.err.println("bench: --warm-up must be at least 0, and every other number at least 1");
+            return 2;
+        }
+        try {
+            Report report = new Benchmark(this).run();
+            if (write) {
+                report.write(HOME.resolve("docs"));
+            }
+            return report.median(Figure.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
+        } catch (ServiceMissingException missing) {
+            System.err.println("bench: " + missing.getMessage());
+            return 3;
+        }
+    }
+}

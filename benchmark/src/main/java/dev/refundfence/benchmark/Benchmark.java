@@ -1,0 +1,198 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.benchmark.BenchCommand.Leg;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One run: start, warm-up, the rounds, the crash. */
+final class Benchmark {
+    // Idle is less than a fifth of one core.
+    private static final int IDLE_WINDOW_MILLIS = 200;
+    private static final int IDLE_CPU_MILLIS = 40;
+    private static final int IDLE_WITHIN_SECONDS = 3;
+
+    private final long started = System.nanoTime();
+    private final BenchCommand options;
+    private final Servers servers;
+    private final List<Load> loads = new ArrayList<>();
+
+    Benchmark(BenchCommand options) throws IOException, SQLException {
+        this.options = options;
+        say("starting " + options.only + "; logs in " + Servers.LOGS);
+        this.servers = new Servers(this::say);
+    }
+
+    Report run() throws Exception {
+        List<Design> designs = options.only.stream().sorted().toList();
+        for (Design design : designs) {
+            loads.add(new Load(new Contender(design, servers, options, this::say), servers));
+        }
+        for (Load load : loads) {
+            load.contender.awaitReady();
+        }
+        Report report = new Report(designs, conditions(warmUp()));
+        for (int round = 0; round < options.rounds; round++) {
+            say("round " + (round + 1) + " of " + options.rounds);
+            for (int turn = 0; turn < loads.size(); turn++) {
+                // Backwards, so that what the product leaves running does not slow the workflow it is compared with.
+                takeTurn(loads.get(Math.floorMod(round - turn, loads.size())), report);
+            }
+        }
+        for (Load load : loads) {
+            load.requireNoDuplicates();
+            report.add(
+                    load.design,
+                    Map.of(Figure.P50, load.latencies.median(), Figure.P99, load.latencies.percentile(99)));
+        }
+        try {
+            if (!options.skip.contains(Leg.CRASH)) {
+                crash(report);
+            }
+        } finally {
+            // A failure in the last leg must not lose what was measured before it.
+            System.out.println("\n" + report.text());
+        }
+        return report;
+    }
+
+    /** Returns how many refunds each has done: the same number, because the JIT compiler goes by counts. */
+    private int warmUp() throws Exception {
+        long began = System.nanoTime();
+        int batch = 2 * options.clients;
+        // One refund alone loads the classes. A crowd would do so holding every connection, and be turned away.
+        for (Load load : loads) {
+            load.keepBusy(load.prepare(1), 1, Long.MAX_VALUE);
+            load.awaitFinished();
+        }
+        int done = 1;
+        while (Wait.secondsSince(began) < options.warmUp) {
+            say("warming up for " + options.warmUp + " s: " + done + " refunds each");
+            for (Load load : loads) {
+                load.keepBusy(load.prepare(batch), options.clients, Long.MAX_VALUE);
+            }
+            done += batch;
+        }
+        for (Load load : loads) {
+            load.awaitFinished();
+        }
+        return done;
+    }
+
+    private void takeTurn(Load load, Report report) throws Exception {
+        if (!options.skip.contains(Leg.THROUGHPUT)) {
+            report.add(load.design, throughput(load));
+        }
+        if (!options.skip.contains(Leg.LATENCY)) {
+            load.sampleLatency(options.samples);
+            say("  " + load.design + ": p50 so far " + Figure.P50.format(load.latencies.median()) + " ms");
+        }
+    }
+
+    private Map<Figure, Double> throughput(Load load) throws Exception {
+        List<String> keys = load.prepare(options.seconds * Contender.MOST_A_SECOND);
+        awaitIdle();
+        Map<Figure, Double> before = counters(load.contender);
+        double othersBefore = cpuOf(other -> other.design != load.design);
+        long began = System.nanoTime();
+        List<String> done = load.keepBusy(keys, options.clients, options.seconds);
+        load.awaitFinished();
+        double seconds = Wait.secondsSince(began);
+        double othersMillis = cpuOf(other -> other.design != load.design) - othersBefore;
+        awaitIdle();
+
+        Map<Figure, Double> figures = new EnumMap<>(counters(load.contender));
+        before.forEach(
+                (figure, first) -> figures.computeIfPresent(figure, (same, last) -> (last - first) / done.size()));
+        figures.put(Figure.THROUGHPUT, done.size() / seconds);
+        figures.put(Figure.REFUNDS, (double) done.size());
+        figures.put(Figure.OTHERS_CPU, 100 * othersMillis / (1000 * seconds));
+        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done)));
+        say(String.format(
+                Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
+        return figures;
+    }
+
+    private Map<Figure, Double> counters(Contender contender) throws IOException, SQLException {
+        double worker = contender.workerCpu();
+        double database = Cpu.of(servers.mysqlProcess);
+        double temporal = contender.temporalCpu();
+        return Map.of(
+                Figure.CPU,
+                worker + database + temporal,
+                Figure.WORKER_CPU,
+                worker,
+                Figure.COMPILER_CPU,
+                contender.compilerCpu(),
+                Figure.DATABASE_CPU,
+                database,
+                Figure.TEMPORAL_CPU,
+                temporal,
+                Figure.OWN_CPU,
+                Cpu.of(Optional.of(ProcessHandle.current())),
+                Figure.COMMITS,
+                servers.database.counter("Com_commit"),
+                Figure.STATEMENTS,
+                servers.database.counter("Questions"));
+    }
+
+    private double cpuOf(Predicate<Contender> which) {
+        return loads.stream()
+                .map(load -> load.contender)
+                .filter(which)
+                .mapToDouble(contender -> contender.workerCpu() + contender.temporalCpu())
+                .sum();
+    }
+
+    /** Lets compilers and servers finish. What goes on for longer shows in {@link Figure#OTHERS_CPU}. */
+    private void awaitIdle() throws InterruptedException {
+        long began = System.nanoTime();
+        double before;
+        do {
+            before = cpuOf(any -> true);
+            Thread.sleep(IDLE_WINDOW_MILLIS);
+        } while (cpuOf(any -> true) - before >= IDLE_CPU_MILLIS && Wait.secondsSince(began) < IDLE_WITHIN_SECONDS);
+    }
+
+    /** They recover side by side: that is mostly waiting for time-outs, and is not timed. */
+    private void crash(Report report) throws Exception {
+        for (Load load : loads) {
+            load.killDuring(options.inFlight);
+            say(load.design + ": killed with " + options.inFlight + " calls in flight");
+        }
+        say("restarting, and waiting for time-outs and leases");
+        loads.forEach(load -> load.contender.restart());
+        for (Load load : loads) {
+            report.add(load.design, load.awaitRecovery(options.inFlight));
+            say(load.design + ": every refund has succeeded");
+        }
+    }
+
+    private String conditions(int warmUpRefunds) throws SQLException {
+        return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
+                + Runtime.version().feature() + ", " + servers.mysql.product() + " (" + servers.database.durability()
+                + ").\n"
+                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
+                + " s with "
+                + options.clients + " clients. Latency: " + options.rounds * options.samples + " samples each.\n"
+                + listed("Skipped", options.skip) + listed("JVM options", options.jvm)
+                + listed("JVM options of the product", options.productJvm);
+    }
+
+    private static String listed(String title, Collection<?> values) {
+        return values.isEmpty() ? "" : title + ": " + values + ".\n";
+    }
+
+    private void say(String line) {
+        System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+    }
+}

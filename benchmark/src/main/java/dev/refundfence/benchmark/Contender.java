@@ -1,0 +1,123 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.Child;
+import dev.refundfence.services.Jars;
+import dev.refundfence.services.Ports;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.ServiceMissingException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The process of one design, with its schema and its Temporal server. */
+final class Contender {
+    /** The product's budget and request limit. No contender is asked for more in a round. */
+    static final int MOST_A_SECOND = 1000;
+
+    private static final Duration STOP = Duration.ofSeconds(30);
+
+    // The last keeps compiler threads from ending, and taking their processor time with them.
+    private static final List<String> JVM = List.of(
+            "--enable-native-access=ALL-UNNAMED", "-Xms512m", "-Xmx512m", "-XX:-UseDynamicNumberOfCompilerThreads");
+
+    final Design design;
+    final Optional<Temporal> temporal;
+    private final Servers servers;
+    private final int port = Ports.free();
+    private final int healthPort;
+    private final Child.Command command;
+    private Child process;
+
+    /** Starts it, without waiting until it is ready. */
+    Contender(Design design, Servers servers, BenchCommand options, Progress progress) {
+        this.design = design;
+        this.servers = servers;
+        healthPort = design == Design.PRODUCT ? Ports.free() : port;
+        temporal = design == Design.BARE
+                ? Optional.empty()
+                : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design)));
+        List<String> line = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        line.addAll(JVM);
+        line.addAll(options.jvm);
+        if (design == Design.PRODUCT) {
+            line.addAll(options.productJvm);
+            line.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
+        } else {
+            line.addAll(List.of("-cp", System.getProperty("java.class.path"), Baseline.class.getName(), design.name()));
+        }
+        command = new Child.Command("" + design, line, environment(), Servers.LOGS.resolve(design + "/worker.log"));
+        process = Child.start(command, STOP);
+    }
+
+    /** The product's settings (docs/configuration.md); the others read the addresses from the same names. */
+    private Map<String, String> environment() {
+        SchemaAccess schema = servers.mysql.createSchema("" + design);
+        return Map.ofEntries(
+                Map.entry("SERVER_ADDRESS", "127.0.0.1"),
+                Map.entry("SERVER_PORT", "" + port),
+                Map.entry("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1"),
+                Map.entry("MANAGEMENT_SERVER_PORT", "" + healthPort),
+                Map.entry(
+                        "TEMPORAL_ADDRESS",
+                        temporal.map(server -> server.address).orElse("")),
+                Map.entry("REFUNDS_DB_URL", schema.url()),
+                // As the schema's owner, each makes its tables when it starts.
+                Map.entry("REFUNDS_DB_USER", schema.migrationUser()),
+                Map.entry("REFUNDS_DB_PASSWORD", schema.migrationPassword()),
+                Map.entry("REFUNDS_DB_REQUEST_TIMEOUT", "14s"),
+                Map.entry("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret),
+                Map.entry("REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND", "" + MOST_A_SECOND),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", Http.url(servers.providerPort)),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", servers.secret),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_CALLSPERSECOND", "" + MOST_A_SECOND),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_READTIMEOUT", Provider.TIMEOUT.toSeconds() + "s"),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE", "0s"));
+    }
+
+    void awaitReady() throws Exception {
+        Wait.until(design + " is ready", 200, () -> {
+            if (!process.isAlive()) {
+                throw new ServiceMissingException(design + " has ended; see " + process.log());
+            }
+            try {
+                return servers.http
+                                .get(Http.url(healthPort) + "/actuator/health/readiness")
+                                .statusCode()
+                        == 200;
+            } catch (ConnectException notListeningYet) {
+                return false;
+            }
+        });
+    }
+
+    /** Returns when the refund is accepted. Its key is also the id of its payment. */
+    void ask(String key) throws IOException, InterruptedException {
+        String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
+        servers.http.post(Http.url(port) + "/v1/refunds", key, order);
+    }
+
+    void kill() {
+        process.kill();
+    }
+
+    void restart() {
+        process = Child.start(command, STOP);
+    }
+
+    double workerCpu() {
+        return Cpu.of(ProcessHandle.of(process.pid()));
+    }
+
+    double compilerCpu() throws IOException {
+        return Cpu.ofCompiler(process.pid());
+    }
+
+    double temporalCpu() {
+        return temporal.map(server -> Cpu.of(server.process)).orElse(0.0);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.refundfence.benchmark;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/** Processor time since a process began, user and system together, in milliseconds. NaN where the system does not tell. */
+final class Cpu {
+    private static final int MILLIS_A_TICK = 10;
+
+    private Cpu() {}
+
+    static double of(Optional<ProcessHandle> process) {
+        return process.flatMap(found -> found.info().totalCpuDuration())
+                .map(time -> time.toNanos() / 1e6)
+                .orElse(Double.NaN);
+    }
+
+    /** The server that we started at {@code host:port}; empty if it runs in a container. */
+    static Optional<ProcessHandle> serverAt(String address) {
+        String line = ".* --port[ =]" + address.substring(address.lastIndexOf(':') + 1) + " .*";
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").matches(line))
+                .findFirst();
+    }
+
+    /** Of a JVM's compiler threads, on Linux. */
+    static double ofCompiler(long pid) throws IOException {
+        File[] threads = new File("/proc/" + pid + "/task").listFiles();
+        if (threads == null) {
+            return Double.NaN;
+        }
+        double millis = 0;
+        for (File thread : threads) {
+            try {
+                millis += ofCompilerThread(
+                        Files.readString(thread.toPath().resolve("stat"), StandardCharsets.ISO_8859_1));
+            } catch (IOException e) {
+                // Other threads may end while we read; the compiler's never do.
+                if (thread.exists()) {
+                    throw e;
+                }
+            }
+        }
+        return millis;
+    }
+
+    /** Fields 14 and 15 of proc_pid_stat(5). The second field is the name, which may hold spaces. */
+    static long ofCompilerThread(String stat) {
+        String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return stat.contains(" CompilerThre")
+                ? (Long.parseLong(fromThird[11]) + Long.parseLong(fromThird[12])) * MILLIS_A_TICK
+                : 0;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.refundfence.benchmark;
+
+import java.util.Locale;
+
+/** The rows of the table, in order. */
+enum Figure {
+    THROUGHPUT("refunds a second", 1),
+    REFUNDS("refunds a round", 0),
+    P50("latency at 5 a second, p50, ms", 0),
+    P99("latency at 5 a second, p99, ms", 0),
+    CPU("CPU ms a refund", 1),
+    WORKER_CPU("- application", 1),
+    COMPILER_CPU("- (of that, its JIT compiler)", 1),
+    DATABASE_CPU("- database", 1),
+    TEMPORAL_CPU("- Temporal", 1),
+    OWN_CPU("load and provider, CPU ms a refund", 1),
+    OTHERS_CPU("idle contenders, % of one core", 0),
+    COMMITS("commits a refund", 1),
+    STATEMENTS("statements a refund", 1),
+    EVENTS("history events a refund", 1),
+    ACTIONS("billable actions a refund", 1),
+    IN_FLIGHT("calls in flight at kill -9", 0),
+    RECOVERED("- refunds succeeded afterwards", 0),
+    PAID_AGAIN("- paid again", 0),
+    DUPLICATES("duplicates per 1,000 calls in flight", 0);
+
+    final String title;
+    private final int decimals;
+
+    Figure(String title, int decimals) {
+        this.title = title;
+        this.decimals = decimals;
+    }
+
+    String format(double value) {
+        return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%,." + decimals + "f", value);
+    }
+}

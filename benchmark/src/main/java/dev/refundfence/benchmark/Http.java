@@ -1,0 +1,93 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.signature.Signable;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+
+/** The HTTP client and server of the load generator, the provider and the simpler contenders. */
+final class Http {
+    static final String SCOPE = "shop";
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Signer signer;
+    private final Duration timeout;
+
+    interface Route {
+        void answer(HttpExchange exchange) throws Exception;
+    }
+
+    Http(String secret, Duration timeout) {
+        this.signer = new Signer(SCOPE, SigningSecret.of(secret));
+        this.timeout = timeout;
+    }
+
+    /** One signed POST, never repeated. Any answer but 201 is an exception. */
+    String post(String url, String key, String json) throws IOException, InterruptedException {
+        URI address = URI.create(url);
+        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        HttpRequest.Builder request = HttpRequest.newBuilder(address)
+                .timeout(timeout)
+                .headers("Content-Type", "application/json", "Idempotency-Key", key)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        signer.sign(Signable.of("POST", address, body, key)).forEach(request::header);
+        HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        if (answer.statusCode() != 201) {
+            throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);
+        }
+        return answer.body();
+    }
+
+    HttpResponse<String> get(String url) throws IOException, InterruptedException {
+        return client.send(
+                HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    static String url(int port) {
+        return "http://127.0.0.1:" + port;
+    }
+
+    /** Serves until this JVM ends. */
+    static void serve(int port, Route route) throws IOException {
+        // Without this each answer waits 40 ms for an acknowledgement.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        // Only clients close idle connections, so that no request meets one that is just being closed.
+        System.setProperty("sun.net.httpserver.idleInterval", "3600");
+        System.setProperty("sun.net.httpserver.maxIdleConnections", "10000");
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
+        server.setExecutor(Executors.newCachedThreadPool());
+        server.createContext("/", exchange -> {
+            try {
+                route.answer(exchange);
+            } catch (Exception e) {
+                // The JDK's server would drop it without a word.
+                System.getLogger("http").log(System.Logger.Level.ERROR, "failed: " + exchange.getRequestURI(), e);
+                exchange.close();
+            }
+        });
+        server.start();
+    }
+
+    static void reply(HttpExchange exchange, int status, String json) throws IOException {
+        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+}

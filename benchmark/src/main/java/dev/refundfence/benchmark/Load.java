@@ -1,0 +1,127 @@
+package dev.refundfence.benchmark;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+/** The ways in which one contender is asked for refunds, which are numbered from zero. */
+final class Load {
+    private static final Duration FIVE_A_SECOND = Duration.ofMillis(200);
+
+    final Contender contender;
+    final Design design;
+    final Samples latencies = new Samples();
+    private final Database database;
+    private final Provider provider;
+    private int payments;
+    private int asked;
+
+    Load(Contender contender, Servers servers) {
+        this.contender = contender;
+        this.design = contender.design;
+        this.database = servers.database;
+        this.provider = servers.provider;
+    }
+
+    /** The keys of the next refunds, with a payment for each. */
+    List<String> prepare(int count) throws SQLException {
+        while (payments < asked + count) {
+            database.addPayments(design, keys(payments, 1000));
+            payments += 1000;
+        }
+        return keys(asked, count);
+    }
+
+    private List<String> keys(int first, int count) {
+        return IntStream.range(first, first + count)
+                .mapToObj(number -> design + "-" + number)
+                .toList();
+    }
+
+    /** Keeps one unpaid refund a client until the keys or the time run out, and returns the keys that it used. */
+    List<String> keepBusy(List<String> keys, int clients, long seconds) throws Exception {
+        long began = System.nanoTime();
+        Queue<String> left = new ConcurrentLinkedQueue<>(keys);
+        Wait.forAll(clients, client -> () -> {
+            String key;
+            while (Wait.secondsSince(began) < seconds && (key = left.poll()) != null) {
+                contender.ask(key);
+                provider.awaitPaid(key);
+            }
+            return client;
+        });
+        List<String> used = keys.subList(0, keys.size() - left.size());
+        asked += used.size();
+        return used;
+    }
+
+    /** Open loop: each request has its own thread and its planned time, from which its latency is counted. */
+    void sampleLatency(int count) throws Exception {
+        List<String> keys = prepare(count);
+        long began = System.nanoTime();
+        List<Double> millis = Wait.forAll(count, number -> () -> {
+            String key = keys.get(number);
+            long planned = began + (number + 1) * FIVE_A_SECOND.toNanos();
+            TimeUnit.NANOSECONDS.sleep(planned - System.nanoTime());
+            contender.ask(key);
+            provider.awaitPaid(key);
+            Wait.until(key + " has succeeded", 2, () -> database.hasSucceeded(design, key));
+            return Wait.secondsSince(planned) * 1000;
+        });
+        millis.forEach(latencies::add);
+        asked += count;
+        awaitFinished();
+    }
+
+    /** Kills the contender while so many calls are paid and not answered. */
+    void killDuring(int calls) throws Exception {
+        List<String> keys = prepare(calls);
+        provider.withholdAnswers(keys);
+        long began = System.nanoTime();
+        keepBusy(keys, calls, Long.MAX_VALUE);
+        contender.kill();
+        if (Wait.secondsSince(began) >= Provider.TIMEOUT.toSeconds()) {
+            throw new TimeoutException("calls may have timed out before the kill; lower --in-flight for " + design);
+        }
+    }
+
+    /** What came of the calls of {@link #killDuring}, once the contender runs again. */
+    Map<Figure, Double> awaitRecovery(int calls) throws Exception {
+        contender.awaitReady();
+        awaitFinished();
+        double duplicates = provider.duplicates(keys(asked - calls, calls));
+        return Map.of(
+                Figure.IN_FLIGHT,
+                (double) calls,
+                Figure.RECOVERED,
+                (double) (database.succeeded(design) - (asked - calls)),
+                Figure.PAID_AGAIN,
+                duplicates,
+                Figure.DUPLICATES,
+                1000 * duplicates / calls);
+    }
+
+    /** Until every refund so far has succeeded, and Temporal has caught up. */
+    void awaitFinished() throws Exception {
+        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeeded(design) == asked);
+        Wait.until(
+                "all workflows of " + design + " are completed",
+                100,
+                () -> contender
+                        .temporal
+                        .map(server -> server.listsAsCompleted(asked))
+                        .orElse(true));
+    }
+
+    void requireNoDuplicates() {
+        if (provider.duplicates(keys(0, asked)) > 0) {
+            throw new IllegalStateException("a refund was paid twice without a crash, by " + design);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.benchmark.Baseline.Refund;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityOptions;
+import io.temporal.activity.LocalActivityOptions;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerOptions;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/** The workflow that most people would write: three activities, default retries, no fence. */
+public final class NaiveWorkflow {
+    private static final String QUEUE = "refunds";
+    private static final Duration STEP = Provider.TIMEOUT.plusSeconds(1);
+
+    // Enough that no refund waits for a poller or a slot; the default of five pollers is not.
+    private static final int POLLERS = 16;
+    private static final int SLOTS = 500;
+
+    /** One refund, from accepted to booked. */
+    @WorkflowInterface
+    public interface Run {
+        @WorkflowMethod
+        void refund(Refund refund) throws Exception;
+    }
+
+    /** Its activities. */
+    @ActivityInterface
+    public interface Steps {
+        void store(Refund refund) throws SQLException;
+
+        String send(Refund refund) throws IOException, InterruptedException;
+
+        void complete(Refund refund, String receipt) throws SQLException;
+    }
+
+    private record ThreeSteps(boolean local) implements Run {
+        @Override
+        public void refund(Refund refund) throws Exception {
+            Steps steps = local
+                    ? Workflow.newLocalActivityStub(
+                            Steps.class,
+                            LocalActivityOptions.newBuilder()
+                                    .setStartToCloseTimeout(STEP)
+                                    .build())
+                    : Workflow.newActivityStub(
+                            Steps.class,
+                            ActivityOptions.newBuilder()
+                                    .setStartToCloseTimeout(STEP)
+                                    .build());
+            steps.store(refund);
+            String receipt = steps.send(refund);
+            steps.complete(refund, receipt);
+        }
+    }
+
+    private NaiveWorkflow() {}
+
+    /** With {@code local} the activities are local ones, and workflows start eagerly. */
+    static Baseline.Intake startWorker(Steps steps, boolean local) {
+        WorkflowClient client = Temporal.connect(Baseline.setting("TEMPORAL_ADDRESS"));
+        WorkerFactory factory = WorkerFactory.newInstance(client);
+        Worker worker = factory.newWorker(
+                QUEUE,
+                WorkerOptions.newBuilder()
+                        .setMaxConcurrentWorkflowTaskPollers(POLLERS)
+                        .setMaxConcurrentActivityTaskPollers(POLLERS)
+                        .setMaxConcurrentWorkflowTaskExecutionSize(SLOTS)
+                        .setMaxConcurrentActivityExecutionSize(SLOTS)
+                        .setMaxConcurrentLocalActivityExecutionSize(SLOTS)
+                        // A cold JVM can stall beyond the default second; a failed task would pay again.
+                        .setDefaultDeadlockDetectionTimeout(STEP.toMillis())
+                        .build());
+        worker.registerWorkflowImplementationFactory(Run.class, () -> new ThreeSteps(local));
+        worker.registerActivitiesImplementations(steps);
+        factory.start();
+        return refund -> {
+            WorkflowOptions options = WorkflowOptions.newBuilder()
+                    .setTaskQueue(QUEUE)
+                    .setWorkflowId(Temporal.workflowId(refund.key()))
+                    .setDisableEagerExecution(!local)
+                    .build();
+            client.newUntypedWorkflowStub(Run.class.getSimpleName(), options).start(refund);
+        };
+    }
+}

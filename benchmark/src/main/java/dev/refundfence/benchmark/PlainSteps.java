@@ -1,0 +1,102 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.benchmark.Baseline.Refund;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+
+/** A refund's steps in plain JDBC and HTTP. The writes may be repeated; the send relies on its idempotency key. Thread-safe. */
+final class PlainSteps implements NaiveWorkflow.Steps {
+    static final String BY_KEY = " WHERE operation_key = ?";
+
+    final HikariDataSource pool = new HikariDataSource();
+    private final Http http = new Http(Baseline.setting("REFUNDS_PROVIDERS_LEDGER_SECRET"), Provider.TIMEOUT);
+    private final String provider = Baseline.setting("REFUNDS_PROVIDERS_LEDGER_BASE_URL");
+
+    PlainSteps() throws SQLException {
+        pool.setJdbcUrl(Baseline.setting("REFUNDS_DB_URL"));
+        pool.setUsername(Baseline.setting("REFUNDS_DB_USER"));
+        pool.setPassword(Baseline.setting("REFUNDS_DB_PASSWORD"));
+        // As the product's connections that write.
+        pool.setMaximumPoolSize(30);
+        pool.setAutoCommit(false);
+        pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+        pool.addDataSourceProperty("readOnlyPropagatesToServer", "false");
+        commit("""
+                CREATE TABLE IF NOT EXISTS payments (
+                    payment_id VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
+                    provider_payment_id VARCHAR(255), currency CHAR(3), captured_minor BIGINT, created_at DATETIME(6),
+                    reserved_minor BIGINT DEFAULT 0, refunded_minor BIGINT DEFAULT 0,
+                    CHECK (reserved_minor + refunded_minor <= captured_minor))""");
+        commit("""
+                CREATE TABLE IF NOT EXISTS refund_jobs (
+                    operation_key VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), amount_minor BIGINT, state VARCHAR(16) DEFAULT 'ready',
+                    attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT, INDEX by_state (scope, state))""");
+    }
+
+    @Override
+    public void store(Refund refund) throws SQLException {
+        String insert = "INSERT IGNORE INTO refund_jobs (scope, operation_key, amount_minor) VALUES (?, ?, ?)";
+        String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
+        try (Connection connection = pool.getConnection()) {
+            if (update(connection, insert, Http.SCOPE, refund.key(), refund.amountMinor())) {
+                update(connection, reserve, refund.amountMinor(), refund.key());
+            }
+            connection.commit();
+        }
+    }
+
+    @Override
+    public String send(Refund refund) throws IOException, InterruptedException {
+        ObjectNode order = Http.JSON
+                .createObjectNode()
+                .put("ref_tx", refund.key())
+                .put("account_id", "wallet")
+                .put("amount_minor", refund.amountMinor())
+                .put("currency", "EUR");
+        return http.post(provider + Provider.SEND, refund.key(), order.toString());
+    }
+
+    String lookUp(Refund refund) throws IOException, InterruptedException {
+        HttpResponse<String> answer = http.get(provider + Provider.LOOK_UP + refund.key());
+        if (answer.statusCode() != 200) {
+            throw new IOException("a call was begun, but the provider does not know " + refund.key());
+        }
+        return answer.body();
+    }
+
+    @Override
+    public void complete(Refund refund, String receipt) throws SQLException {
+        String close = "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + BY_KEY + " AND state <> 'succeeded'";
+        String book = "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
+                + " WHERE payment_id = ?";
+        try (Connection connection = pool.getConnection()) {
+            if (update(connection, close, receipt, refund.key())) {
+                update(connection, book, refund.amountMinor(), refund.amountMinor(), refund.key());
+            }
+            connection.commit();
+        }
+    }
+
+    /** A transaction of one statement. Returns whether it found its row. */
+    boolean commit(String sql, Object... values) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            boolean found = update(connection, sql, values);
+            connection.commit();
+            return found;
+        }
+    }
+
+    private static boolean update(Connection connection, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
+            return statement.executeUpdate() == 1;
+        }
+    }
+}

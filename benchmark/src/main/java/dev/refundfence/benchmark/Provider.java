@@ -1,0 +1,80 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A stand-in that speaks the ledger's protocol, pays every request whatever its key, and answers look-ups. Thread-safe. */
+final class Provider {
+    static final String SEND = "/ledger/v1/refunds";
+    static final String LOOK_UP = "/ledger/v1/transactions/";
+
+    /** How long every contender waits for an answer: the most that the product's default lease allows. */
+    static final Duration TIMEOUT = Duration.ofSeconds(9);
+
+    private static final Duration DELAY = Duration.ofMillis(20);
+
+    private final Map<String, String> receipts = new ConcurrentHashMap<>();
+    private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
+    private final Map<String, CountDownLatch> paid = new ConcurrentHashMap<>();
+    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+
+    void answer(HttpExchange exchange) throws IOException, InterruptedException {
+        String path = exchange.getRequestURI().getPath();
+        if (path.equals(SEND)) {
+            pay(exchange);
+            return;
+        }
+        Thread.sleep(DELAY);
+        String receipt = receipts.get(path.replace(LOOK_UP, ""));
+        Http.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
+    }
+
+    private void pay(HttpExchange exchange) throws IOException, InterruptedException {
+        String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+        ObjectNode order = (ObjectNode) Http.JSON.readTree(exchange.getRequestBody());
+        String receipt = order.put("op", "REFUND")
+                .put("status", "OK")
+                .put("tx_id", key)
+                .put("refunded_minor", order.path("amount_minor").asLong())
+                .toString();
+        receipts.put(key, receipt);
+        // Counted by payment, so that a second refund under another key is a duplicate too.
+        String payment = order.path("ref_tx").asText();
+        timesPaid.merge(payment, 1, Integer::sum);
+        Thread.sleep(DELAY);
+        if (!unanswered.remove(payment)) {
+            Http.reply(exchange, 201, receipt);
+        }
+        latch(payment).countDown();
+    }
+
+    /** The first call for each of these payments is paid, and then stays open without an answer. */
+    void withholdAnswers(List<String> payments) {
+        unanswered.addAll(payments);
+    }
+
+    void awaitPaid(String payment) throws InterruptedException, TimeoutException {
+        if (!latch(payment).await(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            throw new TimeoutException("the provider got no call for " + payment);
+        }
+    }
+
+    int duplicates(List<String> payments) {
+        return payments.stream()
+                .mapToInt(payment -> timesPaid.getOrDefault(payment, 1) - 1)
+                .sum();
+    }
+
+    private CountDownLatch latch(String payment) {
+        return paid.computeIfAbsent(payment, any -> new CountDownLatch(1));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.refundfence.benchmark;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Measurements of one thing. Without any, each answer is NaN. */
+final class Samples {
+    private final List<Double> sorted = new ArrayList<>();
+
+    /** NaN stands for what could not be measured, and is left out. */
+    void add(double value) {
+        if (!Double.isNaN(value)) {
+            sorted.add(value);
+            Collections.sort(sorted);
+        }
+    }
+
+    double median() {
+        return sorted.isEmpty()
+                ? Double.NaN
+                : (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    /** By nearest rank, so always a value that was measured. */
+    double percentile(int percent) {
+        return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, Math.ceilDiv(percent * sorted.size(), 100) - 1));
+    }
+
+    /** The median, with the range where there is one. */
+    String format(Figure figure) {
+        String least = figure.format(percentile(0));
+        String most = figure.format(percentile(100));
+        return figure.format(median()) + (least.equals(most) ? "" : " (" + least + "-" + most + ")");
+    }
+}

@@ -1,0 +1,34 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.DatabasePlace;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Ports;
+import dev.refundfence.services.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+
+/** What all contenders share: the database server and the provider. */
+final class Servers {
+    static final Path LOGS = BenchCommand.HOME.resolve(
+            ".cache/bench/logs-" + ProcessHandle.current().pid());
+
+    final Path folder = Folders.temporary("run");
+    final String secret = UUID.randomUUID().toString();
+    final Http http = new Http(secret, Wait.LIMIT);
+    final Provider provider = new Provider();
+    final int providerPort = Ports.free();
+    final DatabaseServer mysql;
+    final Optional<ProcessHandle> mysqlProcess;
+    final Database database;
+
+    Servers(Progress progress) throws IOException, SQLException {
+        mysql = DatabaseServer.find(progress, DatabasePlace.kept(folder));
+        mysqlProcess = Cpu.serverAt(mysql.where());
+        database = new Database(mysql.connectAsAdministrator());
+        Http.serve(providerPort, provider::answer);
+    }
+}

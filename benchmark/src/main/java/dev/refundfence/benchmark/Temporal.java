@@ -1,0 +1,92 @@
+package dev.refundfence.benchmark;
+
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.ServiceMissingException;
+import dev.refundfence.services.TemporalPlace;
+import dev.refundfence.services.TemporalServer;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.client.WorkflowClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** One contender's own Temporal server, so that nobody is charged for another's timers or tables. */
+final class Temporal {
+    private static final int HISTORIES = 10;
+
+    final String address;
+    final Optional<ProcessHandle> process;
+    private final WorkflowClient client;
+
+    Temporal(Progress progress, Path folder) {
+        TemporalServer server =
+                TemporalServer.find(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
+        if (server.isEmbedded()) {
+            throw new ServiceMissingException("Temporal's test server cannot be measured; put temporal on the PATH");
+        }
+        address = server.address();
+        process = Cpu.serverAt(address);
+        client = connect(address);
+    }
+
+    static WorkflowClient connect(String address) {
+        return WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget(address).build()));
+    }
+
+    static String workflowId(String key) {
+        return "refund/" + Http.SCOPE + "/" + key;
+    }
+
+    /** The server updates its list of workflows in the background, and under load it falls behind. */
+    boolean listsAsCompleted(int workflows) {
+        return count("Running") == 0 && count("Completed") >= workflows;
+    }
+
+    private long count(String status) {
+        return client.countWorkflows("ExecutionStatus = '" + status + "'").getCount();
+    }
+
+    /** The means over histories that are spread evenly across these refunds. */
+    Map<Figure, Double> sampleHistories(List<String> keys) {
+        double events = 0;
+        double actions = 0;
+        for (int i = 0; i < HISTORIES; i++) {
+            List<HistoryEvent> history = client.fetchHistory(workflowId(keys.get(i * keys.size() / HISTORIES)))
+                    .getEvents();
+            events += history.size();
+            actions += billableActions(history);
+        }
+        return Map.of(Figure.EVENTS, events / HISTORIES, Figure.ACTIONS, actions / HISTORIES);
+    }
+
+    /** By the rules of https://docs.temporal.io/cloud/actions, as far as a refund's history shows them. */
+    static int billableActions(List<HistoryEvent> history) {
+        Set<Long> tasksWithLocalActivities = new HashSet<>();
+        int actions = 0;
+        for (HistoryEvent event : history) {
+            var marker = event.getMarkerRecordedEventAttributes();
+            if (marker.getMarkerName().equals("LocalActivity")) {
+                tasksWithLocalActivities.add(marker.getWorkflowTaskCompletedEventId());
+            }
+            actions += switch (event.getEventType()) {
+                case EVENT_TYPE_WORKFLOW_EXECUTION_STARTED,
+                        EVENT_TYPE_TIMER_STARTED,
+                        EVENT_TYPE_UPSERT_WORKFLOW_SEARCH_ATTRIBUTES,
+                        EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED -> 1;
+                case EVENT_TYPE_ACTIVITY_TASK_STARTED ->
+                    event.getActivityTaskStartedEventAttributes().getAttempt();
+                // A signal is the second event only after signal-with-start, which is one action in all.
+                case EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED -> event.getEventId() == 2 ? 0 : 1;
+                case EVENT_TYPE_MARKER_RECORDED -> marker.getMarkerName().endsWith("SideEffect") ? 1 : 0;
+                default -> 0;
+            };
+        }
+        return actions + tasksWithLocalActivities.size();
+    }
+}

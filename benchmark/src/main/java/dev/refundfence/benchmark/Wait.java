@@ -1,0 +1,46 @@
+package dev.refundfence.benchmark;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Waiting for other processes and threads. */
+final class Wait {
+    /** Covers a cold start, a lease and a sweep on a busy machine. */
+    static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private Wait() {}
+
+    static void until(String what, int everyMillis, Callable<Boolean> condition) throws Exception {
+        long began = System.nanoTime();
+        while (!condition.call()) {
+            if (secondsSince(began) > LIMIT.toSeconds()) {
+                throw new TimeoutException("waited in vain until " + what + "; see " + Servers.LOGS);
+            }
+            Thread.sleep(everyMillis);
+        }
+    }
+
+    /** Runs so many tasks at once, and throws if one of them did. */
+    static <T> List<T> forAll(int count, IntFunction<Callable<T>> task) throws Exception {
+        List<T> results = new ArrayList<>();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<T> result :
+                    threads.invokeAll(IntStream.range(0, count).mapToObj(task).toList())) {
+                results.add(result.get());
+            }
+        }
+        return results;
+    }
+
+    static double secondsSince(long nanoTime) {
+        return (System.nanoTime() - nanoTime) / 1e9;
+    }
+}

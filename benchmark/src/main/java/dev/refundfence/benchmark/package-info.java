@@ -1,0 +1,5 @@
+/** Measures the packaged application, from outside, against three simpler designs (docs/benchmark.md). */
+@NullMarked
+package dev.refundfence.benchmark;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package dev.refundfence.benchmark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.temporal.api.enums.v1.EventType;
+import io.temporal.api.history.v1.HistoryEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ArithmeticTest {
+    @Test
+    void median_is_the_middle_value_or_the_mean_of_the_two_in_the_middle() {
+        assertThat(samples(9, 1, 2).median()).isEqualTo(2);
+        assertThat(samples(9, 1, 2, 3).median()).isEqualTo(2.5);
+    }
+
+    @Test
+    void p99_is_the_slowest_sample_until_there_are_a_hundred() {
+        assertThat(samples(IntStream.rangeClosed(1, 99).asDoubleStream().toArray())
+                        .percentile(99))
+                .isEqualTo(99);
+        assertThat(samples(IntStream.rangeClosed(1, 100).asDoubleStream().toArray())
+                        .percentile(99))
+                .isEqualTo(99);
+    }
+
+    @Test
+    void cell_shows_its_range_and_never_a_zero_for_what_was_not_measured() {
+        assertThat(samples(21, 19.04, 20).format(Figure.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
+        assertThat(samples(1000).format(Figure.DUPLICATES)).isEqualTo("1,000");
+        assertThat(samples(Double.NaN).format(Figure.DUPLICATES)).isEqualTo("-");
+    }
+
+    @Test
+    void compiler_time_is_user_and_system_time_of_compiler_threads_only() {
+        String rest = " S 1 7 7 0 -1 4194368 900 0 0 0 120 3 50 60 20 0";
+
+        assertThat(Cpu.ofCompilerThread("8 (C2 CompilerThre)" + rest)).isEqualTo(1230);
+        assertThat(Cpu.ofCompilerThread("9 (GC Thread#0)" + rest)).isZero();
+    }
+
+    @Test
+    void local_activities_are_one_action_for_each_workflow_task() {
+        assertThat(Temporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void signal_is_an_action_unless_it_came_with_the_start() {
+        HistoryEvent start =
+                event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
+        HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);
+
+        assertThat(Temporal.billableActions(List.of(start, signal.setEventId(2).build())))
+                .isEqualTo(1);
+        assertThat(Temporal.billableActions(List.of(start, signal.setEventId(5).build())))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void writing_replaces_only_the_results_and_draws_bars_to_scale(@TempDir Path docs) throws IOException {
+        Path images = Files.createDirectory(docs.resolve("images"));
+        Path page = Files.writeString(
+                docs.resolve("benchmark.md"), "above\n<!-- results -->\nstale\n<!-- end of results -->\nbelow");
+        Report report = new Report(List.of(Design.PRODUCT, Design.NAIVE), "");
+        report.add(Design.PRODUCT, Map.of(Figure.THROUGHPUT, 40.0));
+        report.add(Design.NAIVE, Map.of(Figure.THROUGHPUT, 25.0));
+
+        report.write(docs);
+        report.write(docs);
+
+        assertThat(page)
+                .content()
+                .startsWith("above")
+                .containsOnlyOnce("1.60 times")
+                .doesNotContain("stale", "duplicates")
+                .endsWith("below");
+        assertThat(images.resolve("benchmark.svg")).content().containsSubsequence("width='400'", "width='250'");
+    }
+
+    private static Samples samples(double... values) {
+        Samples samples = new Samples();
+        Arrays.stream(values).forEach(samples::add);
+        return samples;
+    }
+
+    private static HistoryEvent localActivity(long task) {
+        HistoryEvent.Builder marker = event(EventType.EVENT_TYPE_MARKER_RECORDED);
+        marker.getMarkerRecordedEventAttributesBuilder()
+                .setMarkerName("LocalActivity")
+                .setWorkflowTaskCompletedEventId(task);
+        return marker.build();
+    }
+
+    private static HistoryEvent.Builder event(EventType type) {
+        return HistoryEvent.newBuilder().setEventType(type);
+    }
+}
