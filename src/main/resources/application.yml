@@ -20,13 +20,12 @@ spring:
         capacity:
           # With the default of 5 pollers, 32 clients at once see seconds of tail latency.
           max-concurrent-workflow-task-pollers: 24
-          max-concurrent-activity-task-pollers: 16
+          max-concurrent-activity-task-pollers: 4
         workflow-classes:
           - dev.refundfence.workflow.RefundWorkflowImpl
           - dev.refundfence.workflow.PaymentWorkflowImpl
         activity-beans:
           - refundActivities
-          - claimActivity
           - paymentActivity
 
   jackson:
@@ -56,6 +55,8 @@ springdoc:
   swagger-ui.enabled: false
 
 management:
+  # Else every request is timed again in each security filter.
+  observations.enable.spring.security: false
   server:
     port: 8081
   endpoints:

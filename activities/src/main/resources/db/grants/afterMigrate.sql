@@ -3,7 +3,7 @@
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
 GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, excess_minor, disputed) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, swept_at, first_sent_at, sent_request,
-    provider_refund_id, pending_reason, review_reason, failure_code, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    provider_refund_id, pending_reason, review_reason, failure_code, not_before, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
@@ -21,3 +21,4 @@ GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.payment_disputes TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_budgets TO ${accounts};

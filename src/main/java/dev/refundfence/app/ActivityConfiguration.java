@@ -1,27 +1,20 @@
 package dev.refundfence.app;
 
-import dev.refundfence.activity.ClaimActivityImpl;
-import dev.refundfence.activity.Decider;
-import dev.refundfence.activity.HeardKeeper;
 import dev.refundfence.activity.OrderSteps;
 import dev.refundfence.activity.OrderVerifier;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.RefundActivitiesImpl;
-import dev.refundfence.activity.Writes;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.Acceptances;
 import dev.refundfence.store.Calls;
 import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Cases;
-import dev.refundfence.store.EvidenceClaims;
-import dev.refundfence.store.LateWrites;
-import dev.refundfence.store.Receipts;
+import dev.refundfence.store.Claims;
+import dev.refundfence.store.Lanes;
 import dev.refundfence.store.Registrations;
 import dev.refundfence.store.Switches;
-import dev.refundfence.store.Verifications;
-import dev.refundfence.store.WriteBacks;
-import dev.refundfence.workflow.contract.ClaimActivity;
+import dev.refundfence.store.Transactions;
+import dev.refundfence.store.Writes;
 import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
@@ -36,23 +29,13 @@ import org.springframework.context.annotation.Configuration;
 class ActivityConfiguration {
 
     @Bean
-    ClaimActivity claimActivity(EvidenceClaims claims) {
-        return new ClaimActivityImpl(claims);
+    ProviderCall providerCall(Calls calls, Providers providers, Switches switches) {
+        return new ProviderCall(calls, providers, switches, System::nanoTime);
     }
 
     @Bean
-    ProviderCall providerCall(Calls calls, Providers providers, Receipts receipts, Switches switches) {
-        return new ProviderCall(calls, providers, new HeardKeeper(calls, receipts, switches));
-    }
-
-    @Bean
-    Decider decider(Receipts receipts, Cases cases, Providers providers) {
-        return new Decider(receipts, cases, providers);
-    }
-
-    @Bean
-    Writes writes(WriteBacks writeBacks, LateWrites lateWrites, Verifications verifications) {
-        return new Writes(writeBacks, lateWrites, verifications);
+    Lanes lanes(Transactions transactions, Claims claims, Budgets budgets) {
+        return new Lanes(transactions, claims, budgets.configured());
     }
 
     @Bean
@@ -71,8 +54,8 @@ class ActivityConfiguration {
     }
 
     @Bean
-    RefundActivities refundActivities(OrderSteps orders, ProviderCall providerCall, Decider decider, Writes writes) {
-        return new RefundActivitiesImpl(orders, providerCall, decider, writes);
+    RefundActivities refundActivities(OrderSteps orders, Lanes lanes, ProviderCall providerCall, Writes writes) {
+        return new RefundActivitiesImpl(orders, lanes, providerCall, writes);
     }
 
     @Bean

@@ -36,6 +36,10 @@ public final class Budgets {
         this.gate = gate;
     }
 
+    Map<String, Double> configured() {
+        return configured;
+    }
+
     /** The budget of each configured provider, in calls a second. */
     Map<String, Double> now() {
         Map<String, Double> now = new TreeMap<>();

@@ -7,16 +7,11 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.store.Acceptances;
 import dev.refundfence.store.Calls;
 import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Cases;
 import dev.refundfence.store.Claims;
 import dev.refundfence.store.DailyLimits;
 import dev.refundfence.store.Events;
-import dev.refundfence.store.EvidenceClaims;
-import dev.refundfence.store.LateWrites;
-import dev.refundfence.store.OpenClaims;
 import dev.refundfence.store.Outbox;
 import dev.refundfence.store.Payments;
-import dev.refundfence.store.Receipts;
 import dev.refundfence.store.RefundListener;
 import dev.refundfence.store.Refunds;
 import dev.refundfence.store.Registrations;
@@ -28,9 +23,8 @@ import dev.refundfence.store.Sweeps;
 import dev.refundfence.store.Switches;
 import dev.refundfence.store.Transactions;
 import dev.refundfence.store.UndeliveredEvents;
-import dev.refundfence.store.Verifications;
-import dev.refundfence.store.WeighClaims;
-import dev.refundfence.store.WriteBacks;
+import dev.refundfence.store.Writes;
+import dev.refundfence.workflow.contract.CallLimits;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -100,38 +94,14 @@ class StoreConfiguration {
     }
 
     @Bean
-    Claims.Holder holder(RefundsProperties properties) {
-        return new Claims.Holder(WorkerName.ofThisProcess(), properties.lease());
-    }
-
-    @Bean
-    OpenClaims openClaims(Transactions transactions, Claims.Holder holder) {
-        return new OpenClaims(transactions, holder);
-    }
-
-    @Bean
-    Verifications verifications(Transactions transactions, Claims.Holder holder, Providers providers) {
-        return new Verifications(transactions, holder, accounts(providers));
-    }
-
-    @Bean
-    EvidenceClaims claims(
-            Transactions transactions, Claims.Holder holder, Providers providers, Verifications verifications) {
-        return new EvidenceClaims(
-                transactions,
-                new Claims(transactions, holder, accounts(providers)),
-                new WeighClaims(transactions, holder),
-                verifications);
+    Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
+        return new Claims(
+                transactions, new Claims.Holder(WorkerName.ofThisProcess(), properties.lease()), accounts(providers));
     }
 
     @Bean
     Calls calls(Transactions transactions, Providers providers) {
-        return new Calls(transactions, contracts(providers), accounts(providers));
-    }
-
-    @Bean
-    Receipts receipts(Transactions transactions) {
-        return new Receipts(transactions);
+        return new Calls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
     }
 
     @Bean
@@ -140,18 +110,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Cases cases(Transactions transactions) {
-        return new Cases(transactions);
-    }
-
-    @Bean
-    WriteBacks writeBacks(Transactions transactions) {
-        return new WriteBacks(transactions, WorkerName.ofThisProcess());
-    }
-
-    @Bean
-    LateWrites lateWrites(Transactions transactions) {
-        return new LateWrites(transactions, WorkerName.ofThisProcess());
+    Writes writes(Transactions transactions, Providers providers) {
+        return new Writes(transactions, WorkerName.ofThisProcess(), contracts(providers));
     }
 
     @Bean
@@ -190,8 +150,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Sweeps sweeps(Transactions transactions) {
-        return new Sweeps(transactions);
+    Sweeps sweeps(Transactions transactions, Providers providers) {
+        return new Sweeps(transactions, accounts(providers));
     }
 
     private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {

@@ -1,18 +1,20 @@
 package dev.refundfence.app;
 
-import dev.refundfence.activity.RowCheck;
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.store.OpenClaims;
+import dev.refundfence.store.Claims;
+import dev.refundfence.store.Lanes;
 import dev.refundfence.store.Refunds;
 import dev.refundfence.store.ServerIdentity;
 import dev.refundfence.store.Switches;
-import dev.refundfence.workflow.contract.ClaimActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.spring.boot.TemporalOptionsCustomizer;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
@@ -31,9 +33,13 @@ class TemporalConfiguration {
 
     // A gate claim is one short database transaction; a few pollers keep any sensible rate.
     private static final int GATE_POLLERS = 4;
+    // Few, so that a backlog waits in Temporal's order, and a stall saves up no burst.
+    private static final int GATE_SLOTS = 8;
 
     // More at once would only wait for each other's connections.
     private static final int DATABASE_STEPS = 64;
+    // Runs that wait beyond this number are replayed when they wake.
+    private static final int CACHED_RUNS = 1_000;
 
     @Bean
     DataConverter dataConverter() {
@@ -43,7 +49,10 @@ class TemporalConfiguration {
     /** For all who change a refund beside its workflow. */
     @Bean(destroyMethod = "close")
     Waking waking(WorkflowClient client, Refunds refunds) {
-        return new Waking(refund -> RefundStarts.wake(client, refund), refunds);
+        return new Waking(
+                refund -> RefundStarts.startEagerly(client, refund),
+                refund -> RefundStarts.wake(client, refund),
+                refunds);
     }
 
     @Bean
@@ -72,63 +81,64 @@ class TemporalConfiguration {
     }
 
     @Bean
-    Workers workers(WorkerFactory factory, GateWorkers gates, OpenClaims claims) {
-        return new Workers(factory, gates.factory(), claims);
-    }
-
-    /** The starter gives it to the main workers. */
-    @Bean
-    RowCheck rowCheck(Refunds refunds) {
-        return new RowCheck(refunds);
-    }
-
-    /** What the gates' factory is made of. */
-    record GateFactory(WorkflowClient client, RowCheck rowCheck) {
-        WorkerFactory create() {
-            return WorkerFactory.newInstance(
-                    client,
-                    WorkerFactoryOptions.newBuilder()
-                            .setWorkerInterceptors(rowCheck)
-                            .build());
-        }
+    Workers workers(WorkerFactory factory, GateWorkers gates, Claims claims, ProviderCall calls) {
+        return new Workers(factory, gates, claims, calls);
     }
 
     @Bean
-    GateFactory gateFactory(WorkflowClient client, RowCheck rowCheck) {
-        return new GateFactory(client, rowCheck);
-    }
-
-    @Bean
-    GateWorkers gateWorkers(GateFactory gates, Budgets budgets, ClaimActivity claimActivity, TemporalCheck check) {
+    GateWorkers gateWorkers(WorkflowClient client, Budgets budgets, Lanes lanes, TemporalCheck check) {
         boolean serverHoldsRates = check.refuseIfUnfit();
-        WorkerFactory factory = gates.create();
+        WorkerFactory factory = WorkerFactory.newInstance(client);
         budgets.now().forEach((provider, rate) -> {
             Worker gate = factory.newWorker(TaskQueues.gate(provider), gateOptions(rate, serverHoldsRates));
-            gate.registerActivitiesImplementations(claimActivity);
+            gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(lanes, provider));
         });
-        return new GateWorkers(factory);
+        return new GateWorkers(factory, lanes);
     }
 
     /** One a provider, in a factory of their own, so that they can be stopped before the others. */
-    record GateWorkers(WorkerFactory factory) {}
+    record GateWorkers(WorkerFactory factory, Lanes lanes) {}
 
     private static WorkerOptions gateOptions(double callsPerSecond, boolean serverHoldsRates) {
         WorkerOptions.Builder options = WorkerOptions.newBuilder()
-                // Held by the server for the whole queue, across all workers: this is the provider's budget.
+                // Held by the server for the whole queue, across all workers.
                 .setMaxTaskQueueActivitiesPerSecond(callsPerSecond)
+                .setMaxConcurrentActivityExecutionSize(GATE_SLOTS)
                 .setMaxConcurrentActivityTaskPollers(GATE_POLLERS);
         return serverHoldsRates
                 ? options.build()
                 : options.setMaxWorkerActivitiesPerSecond(callsPerSecond).build();
     }
 
-    /** Calls and database steps share a worker: each provider has the slots that its calls can fill at most, so that a slow one takes no other's. */
+    /** A call keeps its workflow task open. Each provider adds the slots that its calls can fill, so that a silent one takes no other's. */
+    record Slots(int count) {}
+
     @Bean
-    WorkerOptionsCustomizer slots(Providers providers, Budgets budgets) {
-        int calls = budgets.now().entrySet().stream()
-                .mapToInt(budget -> inFlight(providers.get(budget.getKey()).contract(), budget.getValue()))
-                .sum();
-        return (options, name, queue) -> options.setMaxConcurrentActivityExecutionSize(DATABASE_STEPS + calls);
+    Slots slots(Providers providers, Budgets budgets) {
+        return new Slots(DATABASE_STEPS
+                + budgets.now().entrySet().stream()
+                        .mapToInt(budget ->
+                                inFlight(providers.get(budget.getKey()).contract(), budget.getValue()))
+                        .sum());
+    }
+
+    @Bean
+    WorkerOptionsCustomizer workerOptions(Slots slots) {
+        return (options, name, queue) -> options.setMaxConcurrentWorkflowTaskExecutionSize(slots.count())
+                .setMaxConcurrentLocalActivityExecutionSize(slots.count())
+                .setMaxConcurrentActivityExecutionSize(DATABASE_STEPS)
+
+                // The default of one second fails healthy tasks on a cold or busy machine.
+                .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
+                // Not for the steps: a database round trip costs a virtual thread more.
+                .setUsingVirtualThreadsOnWorkflowWorker(true);
+    }
+
+    // A run is cached during its call, and evicting it then would block whoever needs its place.
+    @Bean
+    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(Slots slots) {
+        return options ->
+                options.setUsingVirtualWorkflowThreads(true).setWorkflowCacheSize(slots.count() + CACHED_RUNS);
     }
 
     /** How many calls are under way when none is answered before its time is over; the server lets a second's worth through at once. */

@@ -8,7 +8,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +25,7 @@ public final class Waking implements AutoCloseable {
     private static final int WAITING = 20_000;
     private static final Duration IDLE = Duration.ofSeconds(30);
 
+    private final Consumer<RefundRequest> start;
     private final Consumer<RefundRequest> tell;
     private final Refunds refunds;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
@@ -37,27 +37,35 @@ public final class Waking implements AutoCloseable {
             Thread.ofPlatform().daemon().name("waking-", 0).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** {@code tell}: how a refund's workflow is told. */
-    public Waking(Consumer<RefundRequest> tell, Refunds refunds) {
+    /** {@code start}: starts a new refund's workflow. {@code tell}: wakes any refund's. */
+    public Waking(Consumer<RefundRequest> start, Consumer<RefundRequest> tell, Refunds refunds) {
+        this.start = start;
         this.tell = tell;
         this.refunds = refunds;
         threads.allowCoreThreadTimeOut(true);
     }
 
+    /** For a refund that was just stored. Returns at once. */
+    public void start(RefundRequest request) {
+        RefundRequest bare =
+                new RefundRequest(request.key(), request.paymentId(), request.amount(), RefundRequest.Extras.NONE);
+        later(() -> start.accept(bare));
+    }
+
     /** Returns at once; the refund, which must be stored, is read behind the answer too. */
     public void wake(RefundKey key) {
-        wake(() -> refunds.request(key));
+        later(() -> tell.accept(refunds.request(key)));
     }
 
     /** As {@link #wake(RefundKey)}, by its row's number. */
     public void wake(long jobId) {
-        wake(() -> refunds.request(jobId));
+        later(() -> tell.accept(refunds.request(jobId)));
     }
 
-    private void wake(Supplier<RefundRequest> refund) {
+    private void later(Runnable call) {
         threads.execute(() -> {
             try {
-                tell.accept(refund.get());
+                call.run();
             } catch (RuntimeException e) {
                 LOG.warn("A refund could not be woken, the sweep will: {}", e.getMessage());
             }

@@ -1,7 +1,9 @@
 package dev.refundfence.app;
 
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.store.Claims;
 import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.OpenClaims;
+import dev.refundfence.store.Lanes;
 import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the workers last and stops them first. On stop the gates close, so that no refund is claimed any more; those that are claimed are
+ * Starts the workers last and stops them first. On stop both lanes close, so that no refund is claimed any more; those that are claimed are
  * carried to their end, for nobody else may touch them before their lease is over; and a call in flight ends before the connection pool
  * closes: its reply is evidence that must be stored.
  */
@@ -29,13 +31,16 @@ class Workers implements SmartLifecycle {
 
     private final WorkerFactory factory;
     private final WorkerFactory gates;
-    private final OpenClaims claims;
+    private final Lanes lanes;
+    private final Claims claims;
+    private final ProviderCall calls;
 
-    /** {@code gates}: those of the workers that claim refunds for calls. */
-    Workers(WorkerFactory factory, WorkerFactory gates, OpenClaims claims) {
+    Workers(WorkerFactory factory, TemporalConfiguration.GateWorkers gates, Claims claims, ProviderCall calls) {
         this.factory = factory;
-        this.gates = gates;
+        this.gates = gates.factory();
+        this.lanes = gates.lanes();
         this.claims = claims;
+        this.calls = calls;
     }
 
     @Override
@@ -48,13 +53,21 @@ class Workers implements SmartLifecycle {
     @Override
     public void stop() {
         long started = System.nanoTime();
+        lanes.closeFastLane();
         // To its end, and not only asked to pause: a claim that came in after the last look would be left behind.
         gates.shutdown();
         gates.awaitTermination(LONGEST_WAY.toNanos(), TimeUnit.NANOSECONDS);
         int left = awaitEndOfClaims(started);
         factory.shutdown();
         factory.awaitTermination(LONGEST_STOP.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
-        if (factory.isTerminated()) {
+        while (calls.unstoredReceipts() > 0 && System.nanoTime() - started < LONGEST_STOP.toNanos()) {
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+        if (calls.unstoredReceipts() > 0) {
+            LOG.warn(
+                    "{} replies could not be stored; they are in the log, and will be looked up",
+                    calls.unstoredReceipts());
+        } else if (factory.isTerminated()) {
             LOG.info("workers have stopped; no call was in flight, and {} claims are left to their lease", left);
         } else {
             LOG.warn(
@@ -65,10 +78,10 @@ class Workers implements SmartLifecycle {
 
     private int awaitEndOfClaims(long started) {
         try {
-            int left = claims.count();
+            int left = claims.held();
             while (left > 0 && System.nanoTime() - started < LONGEST_WAY.toNanos()) {
                 LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-                left = claims.count();
+                left = claims.held();
             }
             return left;
         } catch (DatabaseFailedException e) {

@@ -38,7 +38,7 @@ public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancel
                     RefusalCode.SIGNATURE_INVALID,
                     "encryptedText: it was not made for this order; let RefundClient set it");
         }
-        // A stored refund needs no signature to go on: the intake and the sweep start its run without one.
+        // A repeat of what is stored changes nothing, so it needs no signature.
         return refusal == null ? acceptances.accept(request) : acceptances.refuseUnlessStored(request, refusal);
     }
 

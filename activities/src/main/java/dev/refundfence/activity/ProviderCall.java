@@ -3,112 +3,87 @@ package dev.refundfence.activity;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
+import dev.refundfence.refund.Receipt;
 import dev.refundfence.store.Calls;
 import dev.refundfence.store.CommitUnknownException;
+import dev.refundfence.store.DatabaseFailedException;
 import dev.refundfence.store.PausePoint;
+import dev.refundfence.store.Switches;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 /**
- * The one exchange that a claim pays for: begin under the fence, call, keep what was heard. No lock and no connection of ours is held
- * while the provider is called. Thread-safe.
+ * The one call of a claim: begin under the fence, call, store what was heard. No lock and no connection is held while the provider is
+ * called. A receipt that cannot be stored stays in this process, which tries until the database is back. Thread-safe.
  */
 public final class ProviderCall {
-
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
     private final Calls calls;
     private final Providers providers;
-    private final HeardKeeper keeper;
+    private final Switches switches;
     private final LongSupplier nanoClock;
+    private final Map<Fence, Runnable> unstored = new ConcurrentHashMap<>();
 
-    /** Calls {@code providers} under fences that {@code calls} checks. */
-    public ProviderCall(Calls calls, Providers providers, HeardKeeper keeper) {
-        this(calls, providers, keeper, System::nanoTime);
-    }
-
-    /** {@code nanoClock}: this machine's monotonic one. */
-    ProviderCall(Calls calls, Providers providers, HeardKeeper keeper, LongSupplier nanoClock) {
+    /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
+    public ProviderCall(Calls calls, Providers providers, Switches switches, LongSupplier nanoClock) {
         this.calls = calls;
         this.providers = providers;
-        this.keeper = keeper;
+        this.switches = switches;
         this.nanoClock = nanoClock;
     }
 
-    CallReport make(Fence fence, NextAction kind) {
-        return make(fence, kind, () -> begin(fence, kind));
-    }
-
-    /** The look-up of a claim that verifies; {@code lease}: what the claim was given with. */
-    CallReport verify(Verifying claim, Duration lease) {
-        return make(claim.fence(), NextAction.RECONCILE, () -> calls.beginVerify(claim, lease));
-    }
-
-    @SuppressWarnings("try") // The resource takes the word back from the log's context; nothing is read from it.
-    private CallReport make(Fence fence, NextAction kind, Supplier<BeginAnswer> begin) {
-        try (MDC.MDCCloseable attempt =
-                MDC.putCloseable("attempt", fence.attempt().toString())) {
-            Supplier<Duration> elapsed = elapsedFromNow();
-            BeginAnswer answer;
-            try {
-                answer = begin.get();
-            } catch (CommitUnknownException e) {
-                // Whether this claim's call counts as begun is not known, so none is made and nobody may say that none
-                // was sent.
-                LOG.warn(
-                        "{} of attempt {} was not begun: its COMMIT's answer was lost",
-                        kind.word(),
-                        fence.attempt(),
-                        e);
-                return ended(new Unknown("begin_commit_unknown"));
+    /** What this execution knows of the claim's call; null if the claim has ended. Calls nobody if begin-call throws. */
+    @Nullable
+    ProviderOutcome make(Fence fence, NextAction kind) {
+        long started = nanoClock.getAsLong();
+        return switch (calls.begin(fence, kind, this::request)) {
+            case Refused refused when refused.reason() == Reason.SUPERSEDED -> null;
+            case Refused refused when refused.reason() == Reason.ALREADY_BEGUN -> new Unknown(refused.detail());
+            case Refused refused -> new NotSent(refused.detail());
+            case Begun(CallOrder order) -> {
+                ProviderReply reply = exchange(order, kind, started);
+                LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), reply.outcome());
+                unstored.put(
+                        fence,
+                        () -> store(order, new Receipt(order.key(), fence, kind, reply.outcome(), reply.heard())));
+                if (!tryToStore(fence)) {
+                    Thread.ofVirtual().name("store-receipt").start(() -> keepTrying(fence));
+                }
+                yield reply.outcome();
             }
-            return afterBegin(fence, kind, answer, elapsed);
-        }
-    }
-
-    private CallReport afterBegin(Fence fence, NextAction kind, BeginAnswer answer, Supplier<Duration> elapsed) {
-        return switch (answer) {
-            case Begun begun -> exchange(new Exchange(fence, kind, begun, elapsed));
-            case BeginAnswer.Superseded superseded -> new CallReport.Superseded();
-            // A copy of this execution called, or is calling: what comes of it is not known here.
-            case BeginAnswer.AlreadyBegun copy -> ended(new Unknown(copy.word()));
-            case BeginAnswer.KeyTooOld old -> ended(new Unknown(old.word()));
-            case BeginAnswer.Paused paused -> ended(new NotSent(paused.reason()));
-            case BeginAnswer.Disputed disputed -> ended(new NotSent(disputed.word()));
-            case BeginAnswer.LeaseTooShort tooShort -> ended(new NotSent(tooShort.word()));
         };
     }
 
-    private Supplier<Duration> elapsedFromNow() {
-        long start = nanoClock.getAsLong();
-        return () -> Duration.ofNanos(nanoClock.getAsLong() - start);
+    /** Stores this claim's receipt if that is still to be done. Throws while the database is away. */
+    void storeReceipt(Fence fence) {
+        Runnable store = unstored.get(fence);
+        if (store != null) {
+            store.run();
+            unstored.remove(fence);
+        }
     }
 
-    private BeginAnswer begin(Fence fence, NextAction kind) {
-        try {
-            return calls.begin(fence, kind, this::request);
-        } catch (IllegalArgumentException e) {
-            // The order cannot be said in this provider's words, so nothing was begun. A person will see it when the
-            // budget is used up.
-            LOG.error("attempt {} cannot be sent: {}", fence.attempt(), e.getMessage());
-            return new BeginAnswer.Paused("request_cannot_be_rendered");
-        }
+    /** How many receipts wait for the database. They are lost if the process ends now. */
+    public int unstoredReceipts() {
+        return unstored.size();
     }
 
     private @Nullable String request(CallOrder order) {
@@ -124,30 +99,21 @@ public final class ProviderCall {
         return null;
     }
 
-    private CallReport exchange(Exchange exchange) {
-        ProviderGateway gateway = providers.get(exchange.begun().order().provider());
+    private ProviderReply exchange(CallOrder order, NextAction kind, long started) {
+        ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
-        // A stall between begin-call and the request's first byte widens the gap in which an old request overtakes a
-        // takeover. This narrows it; nothing can close it.
-        if (exchange.elapsed().get().compareTo(ProviderContract.SLACK) > 0) {
-            return ended(new Unknown("stalled_before_call"));
+        // After a stall an old request could overtake a takeover. This narrows that gap; nothing can close it.
+        if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
+            return new ProviderReply(new NotSent("stalled_before_call"), null);
         }
         PausePoint.CALL_LEAVING.reach();
-        ProviderReply reply = switch (exchange.kind()) {
-            case SEND -> gateway.send(exchange.begun().order());
-            case RECONCILE -> lookUp(gateway, exchange.begun().order());
-        };
+        ProviderReply reply = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
         PausePoint.REPLY_HEARD.reach();
-        calls.made(exchange.begun().order(), exchange.kind(), reply.outcome());
-        LOG.info(
-                "{} of attempt {} heard {}",
-                exchange.kind().word(),
-                exchange.fence().attempt(),
-                reply.outcome());
-        return keeper.keep(exchange, reply);
+        calls.made(order, kind, reply.outcome());
+        return reply;
     }
 
-    // One way a claim: the most trusted one that is open.
+    // By the most trusted way that is open. Where there is none, the write judges what the provider has told.
     private static ProviderReply lookUp(ProviderGateway gateway, CallOrder order) {
         return gateway.contract()
                 .lookup()
@@ -156,20 +122,40 @@ public final class ProviderCall {
                 .orElseGet(() -> new ProviderReply(new Unknown("nothing_to_look_up_by"), null));
     }
 
-    private static CallReport ended(ProviderOutcome outcome) {
-        return new CallReport.Ended(outcome, null);
+    private void store(CallOrder order, Receipt receipt) {
+        String provider = order.provider();
+        if (calls.store(receipt) == Calls.Stored.NO_REFUND) {
+            calls.storeOrphan(order, receipt);
+        }
+        // Else a whole backlog would be refused until its time is over, and end in review.
+        if (receipt.outcome() instanceof NotSent notSent
+                && notSent.why().equals(NotSent.CREDENTIALS_REFUSED)
+                && switches.pauseBecause(NotSent.CREDENTIALS_REFUSED, provider)) {
+            LOG.error(
+                    "credentials_refused: {} refuses our credentials, so sends to it are paused; mend them, then"
+                            + " ./refunds resume {}",
+                    provider,
+                    provider);
+        }
     }
 
-    /**
-     * An exchange that may take place.
-     *
-     * @param elapsed since before begin-call, by this machine's monotonic clock
-     */
-    record Exchange(Fence fence, NextAction kind, Begun begun, Supplier<Duration> elapsed) {
-
-        /** Whether nobody else can have taken over yet, by a clock that started before the lease was read. */
-        boolean isInsideLease() {
-            return elapsed.get().compareTo(begun.leaseLeft()) < 0;
+    private boolean tryToStore(Fence fence) {
+        try {
+            storeReceipt(fence);
+            return true;
+        } catch (CommitUnknownException | DatabaseFailedException e) {
+            LOG.warn(
+                    "what attempt {} of job {} heard is not stored yet: {}",
+                    fence.attempt(),
+                    fence.jobId(),
+                    e.getMessage());
+            return false;
         }
+    }
+
+    private void keepTrying(Fence fence) {
+        do {
+            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+        } while (!tryToStore(fence));
     }
 }

@@ -2,31 +2,39 @@ package dev.refundfence.activity;
 
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Words;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.Lanes;
+import dev.refundfence.store.Writes;
+import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
+import java.util.UUID;
+import org.slf4j.MDC;
 
 /** The steps of a refund, each one line to the class that does its work. Thread-safe. */
 public final class RefundActivitiesImpl implements RefundActivities {
 
     private final OrderSteps orders;
     private final ProviderCall call;
-    private final Decider decider;
+    private final Lanes lanes;
     private final Writes writes;
 
     /** Hands each step to one of these. */
-    public RefundActivitiesImpl(OrderSteps orders, ProviderCall call, Decider decider, Writes writes) {
+    public RefundActivitiesImpl(OrderSteps orders, Lanes lanes, ProviderCall call, Writes writes) {
         this.orders = orders;
         this.call = call;
-        this.decider = decider;
+        this.lanes = lanes;
         this.writes = writes;
     }
 
@@ -50,81 +58,62 @@ public final class RefundActivitiesImpl implements RefundActivities {
     }
 
     @Override
+    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+        return Steps.run("claim", () -> lanes.claim(key, claimId));
+    }
+
+    @Override
     public CallReport send(Fence fence) {
-        return Steps.call("send", () -> call.make(fence, NextAction.SEND));
+        return Steps.run("send", () -> call(fence, NextAction.SEND));
     }
 
     @Override
     public CallReport reconcile(Fence fence) {
-        return Steps.call("reconcile", () -> call.make(fence, NextAction.RECONCILE));
+        return Steps.run("reconcile", () -> call(fence, NextAction.RECONCILE));
     }
 
     @Override
-    public CallReport verify(Verifying claim) {
-        return Steps.call(
-                "verify", () -> call.verify(claim, writes.verifications().lease()));
+    public WriteAnswer complete(Fence fence) {
+        return Steps.run("complete", () -> write(fence));
     }
 
     @Override
-    public DecideResult decide(DecideRequest request) {
-        return Steps.run("decide", () -> decider.decide(request));
+    public WriteAnswer reschedule(Fence fence) {
+        return Steps.run("reschedule", () -> write(fence));
     }
 
     @Override
-    public DecideVerifyResult decideVerify(DecideVerifyRequest request) {
-        return Steps.run("decideVerify", () -> decider.decide(request));
+    public WriteAnswer fail(Fence fence) {
+        return Steps.run("fail", () -> write(fence));
     }
 
     @Override
-    public WriteAnswer complete(CompleteRequest request) {
-        return Steps.run(
-                "complete", () -> writes.holders().complete(request.fence(), request.decision(), request.weighed()));
+    public WriteAnswer manualReview(Fence fence) {
+        return Steps.run("manualReview", () -> write(fence));
     }
 
-    @Override
-    public WriteAnswer reschedule(RescheduleRequest request) {
-        return Steps.run(
-                "reschedule",
-                () -> writes.holders().reschedule(request.fence(), request.decision(), request.weighed()));
+    /** The activity of that provider's gate queue. */
+    public static GateActivity gate(Lanes lanes, String provider) {
+        return (key, claimId) -> Steps.run("claim", () -> lanes.claimAtGate(provider, key, claimId));
     }
 
-    @Override
-    public WriteAnswer fail(FailRequest request) {
-        return Steps.run("fail", () -> writes.holders().fail(request.fence(), request.decision(), request.weighed()));
-    }
-
-    @Override
-    public WriteAnswer moveToReview(ReviewRequest request) {
-        return Steps.run(
-                "moveToReview",
-                () -> writes.holders().moveToReview(request.fence(), request.decision(), request.weighed()));
-    }
-
-    @Override
-    public WriteAnswer reopen(Seen seen) {
-        return Steps.run("reopen", () -> writes.late().reopen(seen, "evidence came that bears on the outcome"));
-    }
-
-    @Override
-    public WriteAnswer acknowledge(AcknowledgeRequest request) {
-        return Steps.run("acknowledge", () -> writes.late().acknowledge(request.seen(), request.weighed()));
-    }
-
-    @Override
-    public WriteAnswer markReturned(EndVerifyRequest request) {
-        return Steps.run("markReturned", () -> end(request));
-    }
-
-    @Override
-    public WriteAnswer endVerify(EndVerifyRequest request) {
-        return Steps.run("endVerify", () -> end(request));
-    }
-
-    private WriteAnswer end(EndVerifyRequest request) {
-        WriteAnswer answer = writes.verifications().end(request.claim(), request.end(), request.weighed());
-        if (answer instanceof WriteAnswer.Applied) {
-            Alerts.afterVerify(request.claim(), request.end());
+    @SuppressWarnings("try") // The resource only restores the log's context.
+    CallReport call(Fence fence, NextAction kind) {
+        try (MDC.MDCCloseable attempt =
+                MDC.putCloseable("attempt", fence.attempt().toString())) {
+            ProviderOutcome heard = call.make(fence, kind);
+            if (heard == null) {
+                return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
+            }
+            // The common case needs no look at the database.
+            boolean paid = kind == NextAction.SEND && heard instanceof ProviderOutcome.Succeeded;
+            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), Words.outcome(heard));
         }
-        return answer;
+    }
+
+    WriteAnswer write(Fence fence) {
+        // In a transaction of its own: a superseded write would roll it back.
+        call.storeReceipt(fence);
+        return writes.write(fence);
     }
 }

@@ -20,12 +20,9 @@ final class Steps {
 
     private Steps() {}
 
-    static <T> T run(String step, Supplier<T> body) {
-        return run(Activity.getExecutionContext().getInfo().getWorkflowId(), step, body);
-    }
-
     @SuppressWarnings("try") // The resources take the words back from the log's context; nothing is read from them.
-    static <T> T run(String workflowId, String step, Supplier<T> body) {
+    static <T> T run(String step, Supplier<T> body) {
+        String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();
         try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", workflowId);
                 MDC.MDCCloseable name = MDC.putCloseable("step", step)) {
             T answer = body.get();
@@ -38,18 +35,8 @@ final class Steps {
         }
     }
 
-    /** As {@link #run}, for a step that waits for a provider: it beats meanwhile. */
-    @SuppressWarnings("try") // The resource ends the beats; nothing is read from it.
-    static <T> T call(String step, Supplier<T> body) {
-        return run(step, () -> {
-            try (Heartbeat heartbeat = Heartbeat.start()) {
-                return body.get();
-            }
-        });
-    }
-
     private static ApplicationFailure failure(String type, String step, RuntimeException cause) {
-        LOG.warn("{} met {} and will be tried again: {}", step, type, cause.getMessage());
+        LOG.warn("{} met {}: {}", step, type, cause.getMessage());
         return ApplicationFailure.newFailureWithCause(step + ": " + cause.getMessage(), type, cause);
     }
 }

@@ -5,8 +5,6 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Receipt.Heard;
-import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
-import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Table;
@@ -31,41 +29,31 @@ public final class ObservationLog {
         NewObservation.Source source = what.source();
         Heard heard = what.heard();
         Money amount = heard.amount();
-        return sql.insertInto(PROVIDER_OBSERVATIONS)
-                .set(PROVIDER_OBSERVATIONS.PROVIDER, source.provider())
-                .set(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT, source.account())
-                .set(PROVIDER_OBSERVATIONS.DEDUP_KEY, source.dedupKey())
-                .set(PROVIDER_OBSERVATIONS.KIND, source.kind())
-                .set(PROVIDER_OBSERVATIONS.VERIFIED, source.verified())
-                .set(PROVIDER_OBSERVATIONS.JOB_ID, what.about().jobId())
-                .set(PROVIDER_OBSERVATIONS.ATTEMPT, what.about().attempt())
-                .set(
-                        PROVIDER_OBSERVATIONS.PROVIDER_KEY,
-                        Bounded.orNull(what.about().providerKey(), PROVIDER_KEY_LENGTH))
-                .set(PROVIDER_OBSERVATIONS.OUTCOME, what.outcome().word())
-                .set(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID, refundId(what))
-                .set(PROVIDER_OBSERVATIONS.DETAIL, OutcomeColumns.detail(what.outcome()))
-                .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Bounded.text(heard.statusWord(), STATUS_WORD_LENGTH))
-                .set(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
-                .set(PROVIDER_OBSERVATIONS.CURRENCY, amount == null ? null : amount.currency())
-                .set(PROVIDER_OBSERVATIONS.BANK_REFERENCE, heard.bankReference())
-                .set(PROVIDER_OBSERVATIONS.PAYLOAD, heard.payload())
-                .set(
-                        PROVIDER_OBSERVATIONS.HEARD_AT,
-                        DSL.field("UTC_TIMESTAMP(6)", PROVIDER_OBSERVATIONS.HEARD_AT.getDataType()))
-                .returningResult(PROVIDER_OBSERVATIONS.ID)
-                .fetchSingle(PROVIDER_OBSERVATIONS.ID);
+        return PlainSql.insert(
+                sql,
+                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
+                        + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
+                        + "amount_minor, currency, bank_reference, payload, heard_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, "
+                        + "?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
+                source.provider(),
+                source.account(),
+                source.dedupKey(),
+                source.kind(),
+                source.verified(),
+                what.about().jobId(),
+                what.about().attempt(),
+                Bounded.orNull(what.about().providerKey(), PROVIDER_KEY_LENGTH),
+                what.outcome().word(),
+                refundId(what),
+                OutcomeColumns.detail(what.outcome()),
+                Bounded.text(heard.statusWord(), STATUS_WORD_LENGTH),
+                amount == null ? null : amount.minor(),
+                amount == null ? null : amount.currency(),
+                heard.bankReference(),
+                heard.payload());
     }
 
-    /** All facts about a refund: those that knew it when they were heard, and those that were matched later. In order of storing. */
-    public static List<Observation> matchedTo(DSLContext sql, long jobId) {
-        return sql.selectFrom(PROVIDER_OBSERVATIONS)
-                .where(isAbout(jobId))
-                .orderBy(PROVIDER_OBSERVATIONS.ID)
-                .fetch(ObservationLog::observation);
-    }
-
-    /** Of which observations that is so. Two indexes, and no OR between them: with one the server reads the whole log. */
+    /** A refund's observations, those matched later included. Two indexes, and no OR between them: with one the server reads the whole log. */
     public static Condition isAbout(long jobId) {
         Table<?> heard = DSL.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
@@ -84,15 +72,5 @@ public final class ObservationLog {
                 ? what.heard().providerRefundId()
                 : what.about().providerRefundId();
         return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
-    }
-
-    private static Observation observation(ProviderObservationsRecord row) {
-        return new Observation(
-                row.getId(),
-                row.getKind(),
-                row.getAttempt(),
-                OutcomeColumns.outcome(row.getOutcome(), row.getProviderRefundId(), row.getDetail()),
-                row.getVerified(),
-                row.getHeardAt());
     }
 }

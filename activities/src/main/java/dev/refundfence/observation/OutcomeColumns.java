@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  * An outcome as three columns ({@code outcome}, {@code provider_refund_id}, {@code detail}) and back. A {@code NotSent} loses the wait
  * that the provider asked for: it lengthens one backoff and proves nothing.
  */
-final class OutcomeColumns {
+public final class OutcomeColumns {
 
     /** As long as the column. */
     static final int DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}
 
-    static @Nullable String detail(ProviderOutcome outcome) {
+    /** The outcome's words, cut to the column; null if it has none. */
+    public static @Nullable String detail(ProviderOutcome outcome) {
         return switch (outcome) {
             case Succeeded s -> null;
             case Pending p -> cut(p.reason());
@@ -39,7 +40,8 @@ final class OutcomeColumns {
         };
     }
 
-    static ProviderOutcome outcome(String word, @Nullable String providerRefundId, @Nullable String detail) {
+    /** The outcome of these columns. Throws {@link IllegalStateException} if they hold none. */
+    public static ProviderOutcome outcome(String word, @Nullable String providerRefundId, @Nullable String detail) {
         String words = detail == null ? "" : detail;
         return switch (word) {
             case "succeeded" -> new Succeeded(named(word, providerRefundId));

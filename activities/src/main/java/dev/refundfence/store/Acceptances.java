@@ -1,11 +1,16 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.observation.PlainSql;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
 import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.AcceptedRefund;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundKey;
@@ -13,7 +18,12 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class Acceptances {
 
     private static final Logger LOG = LoggerFactory.getLogger(Acceptances.class);
+    private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now, "
+            + ServerIdentity.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -78,7 +90,7 @@ public final class Acceptances {
 
     private AcceptAnswer answer(RefundRequest request) {
         try {
-            return transactions.end(sql -> tryTo(sql, request));
+            return storeOrRefuse(request);
         } catch (DuplicateKeyException taken) {
             // Insert first and then see who won: asking first would have to lock a row that may not exist, and two of
             // those deadlock.
@@ -93,93 +105,111 @@ public final class Acceptances {
     /** What is stored under the key, for whoever does not know any more what was ordered; a refusal if nothing is. Stores nothing. */
     public AcceptAnswer recall(RefundKey key) {
         return transactions.read(sql -> {
-            StoredRefund stored = Jobs.find(sql, key);
+            RefundJobsRecord stored = Jobs.find(sql, key);
             return stored == null
                     ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
                     : again(sql, stored);
         });
     }
 
-    private Ending<AcceptAnswer> tryTo(DSLContext sql, RefundRequest request) {
-        PaymentsRecord payment = Balances.find(sql, request.key().scope().value(), request.paymentId());
-        ProviderContract contract = payment == null ? null : contracts.apply(payment.getProvider());
-        return switch (Admission.of(request, payment, contract)) {
-            case Admission.Admitted admitted -> store(sql, admitted);
-            case Admission.Faulty faulty -> Ending.rollBack(unlessStored(sql, request, faulty.answer()));
-        };
-    }
-
-    // A key that is taken comes before every fault, so that a caller sees its real mistake.
-    private static AcceptAnswer unlessStored(DSLContext sql, RefundRequest request, Refused fault) {
-        AcceptAnswer stored = replayIfStored(sql, request);
-        return stored == null ? fault : stored;
-    }
-
-    private Ending<AcceptAnswer> store(DSLContext sql, Admission.Admitted admitted) {
-        sql.execute("SAVEPOINT before_the_job");
-        long jobId = NewJob.ready(sql, admitted);
-        RefusalCode refusal = refusal(sql, admitted);
-        if (refusal != null) {
-            // The INSERT is taken back and not changed by an UPDATE: no UPDATE in acceptance can ever hit another
-            // claim's row.
-            sql.execute("ROLLBACK TO SAVEPOINT before_the_job");
-            recordAs(sql, Cause.REFUSED, NewJob.refused(sql, admitted, refusal));
-            return Ending.commit(StoredRefusal.answer(refusal));
+    private AcceptAnswer storeOrRefuse(RefundRequest request) {
+        try {
+            return transactions.end(sql -> store(sql, request, null));
+        } catch (Balances.NotReservedException refused) {
+            return transactions.end(sql -> store(sql, request, refused.code));
         }
-        Refused overLimit = limits.count(sql, admitted.request());
+    }
+
+    private record Found(PaymentsRecord payment, Instant now, String firstAction) {
+        static Found read(ResultSet row) throws SQLException {
+            return new Found(
+                    PlainSql.fill(new PaymentsRecord(), row),
+                    row.getTimestamp("db_now").toInstant(),
+                    row.getString("first_action"));
+        }
+    }
+
+    private Ending<AcceptAnswer> store(DSLContext sql, RefundRequest request, @Nullable RefusalCode refusal) {
+        Found found = PlainSql.query(
+                sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
+        PaymentsRecord payment = found == null ? null : found.payment();
+        Admission admission =
+                Admission.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        if (admission instanceof Admission.Faulty faulty) {
+            // A key that is taken comes before every fault, so that a caller sees its real mistake.
+            return Ending.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), faulty.answer()));
+        }
+        RefundJobsRecord row = newRow(
+                (Admission.Admitted) admission, Objects.requireNonNull(found).now(), found.firstAction());
+        if (refusal != null) {
+            row.setFailureCode(refusal.word());
+            Transitions.insert(sql, row, Cause.REFUSED);
+            return Ending.commit(storedRefusal(refusal));
+        }
+        Transitions.insert(sql, row, Cause.ACCEPTED);
+        Refused overLimit = limits.count(sql, request, row.getCreatedAt());
         return overLimit == null
-                ? Ending.commit(new Accepted(accepted(recordAs(sql, Cause.ACCEPTED, jobId))))
+                ? Ending.commit(
+                        new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : Ending.rollBack(overLimit);
     }
 
-    /** Reserves; answers why that is not allowed, else null. */
-    private static @Nullable RefusalCode refusal(DSLContext sql, Admission.Admitted admitted) {
+    private static RefundJobsRecord newRow(Admission.Admitted admitted, Instant now, String firstAction) {
         RefundRequest request = admitted.request();
-        if (Balances.reserve(sql, request)) {
-            return null;
-        }
-        // Only now it is asked why, under the payment's lock; meanwhile another refund may have given its room back.
-        PaymentsRecord payment = Balances.lock(sql, request.key().scope().value(), request.paymentId());
-        if (payment.getDisputed()) {
-            return RefusalCode.PAYMENT_DISPUTED;
-        }
-        return Balances.reserve(sql, request) ? null : RefusalCode.EXCEEDS_REFUNDABLE;
-    }
-
-    private static StoredRefund recordAs(DSLContext sql, Cause cause, long jobId) {
-        StoredRefund stored = Jobs.read(sql, jobId);
-        String actor = "caller " + stored.row().getScope();
-        Transitions.add(
-                sql,
-                new Transitions.Change(jobId, 0, null, cause),
-                actor,
-                stored.row().getFailureCode());
-        RefundEvent event = cause == Cause.ACCEPTED ? RefundEvent.ACCEPTED : RefundEvent.FAILED;
-        event.publish(sql, stored.row());
-        return stored;
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        request.extras().metadata().forEach(metadata::put);
+        RefundJobsRecord row = new RefundJobsRecord();
+        row.setScope(request.key().scope().value());
+        row.setOperationKey(request.key().operationKey().value());
+        row.setRequestHash(request.hash());
+        row.setPaymentId(request.paymentId());
+        row.setAmountMinor(request.amount().minor());
+        row.setCurrency(request.amount().currency());
+        row.setReason(request.extras().reason());
+        row.setPriority(request.extras().priority());
+        row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
+        row.setProvider(admitted.payment().getProvider());
+        row.setProviderAccount(admitted.payment().getProviderAccount());
+        // Made once and stored: a later change of the contract cannot rename a refund that is under way.
+        row.setProviderKey(admitted.contract().key().keyOf(request.key()).value());
+        row.setAttempt(0L);
+        row.setNextAction(firstAction);
+        row.setNextRunAt(now);
+        row.setCreatedAt(now);
+        row.setUpdatedAt(now);
+        return row;
     }
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
-        StoredRefund stored = Jobs.find(sql, request.key());
-        return stored == null ? null : replay(sql, stored, request);
-    }
-
-    private static AcceptAnswer replay(DSLContext sql, StoredRefund stored, RefundRequest request) {
-        String storedHash = stored.row().getRequestHash();
-        if (!storedHash.equals(request.hash())) {
-            return new Conflict(storedHash, request.hash());
+        RefundJobsRecord stored = Jobs.find(sql, request.key());
+        if (stored == null) {
+            return null;
         }
-        return again(sql, stored);
+        return stored.getRequestHash().equals(request.hash())
+                ? again(sql, stored)
+                : new Conflict(stored.getRequestHash(), request.hash());
     }
 
-    private static AcceptAnswer again(DSLContext sql, StoredRefund stored) {
+    private static AcceptAnswer again(DSLContext sql, RefundJobsRecord stored) {
         // The attempt does not tell: evidence against a refusal is looked up too, under an attempt of its own.
-        boolean refused = stored.state() == RefundState.FAILED
-                && Transitions.wasRefused(sql, stored.row().getId());
-        return refused ? StoredRefusal.again(stored) : new AlreadyAccepted(accepted(stored));
+        boolean refused = stored.getState().equals(RefundState.FAILED.word())
+                && sql.fetchExists(
+                        REFUND_TRANSITIONS,
+                        REFUND_TRANSITIONS.JOB_ID.eq(stored.getId()),
+                        REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
+        return refused
+                ? storedRefusal(RefusalCode.of(stored.getFailureCode()))
+                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
     }
 
-    static AcceptedRefund accepted(StoredRefund stored) {
-        return new AcceptedRefund(stored.row().getProvider(), stored.status(), StoredRefund.request(stored.row()));
+    /** Has no numbers in it, because it stays the same whatever the balance is by then. */
+    private static Refused storedRefusal(RefusalCode code) {
+        return new Refused(
+                code,
+                code == RefusalCode.PAYMENT_DISPUTED
+                        ? "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
+                                + " a later refund needs a new key"
+                        : "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
+                                + " needs a new key");
     }
 }

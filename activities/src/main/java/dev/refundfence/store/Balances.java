@@ -3,8 +3,9 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 
+import dev.refundfence.observation.PlainSql;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import org.jooq.Condition;
@@ -24,7 +25,7 @@ final class Balances {
 
     private Balances() {}
 
-    private static Condition is(String scope, String paymentId) {
+    static Condition is(String scope, String paymentId) {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
@@ -33,66 +34,68 @@ final class Balances {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
 
-    /** The payment of a refund that is stored, as {@link #find}. */
-    static PaymentsRecord get(DSLContext sql, RefundJobsRecord job) {
-        PaymentsRecord payment = find(sql, job.getScope(), job.getPaymentId());
-        if (payment == null) {
-            throw new IllegalStateException("payment " + job.getPaymentId() + " of refund " + StoredRefund.key(job)
-                    + " is missing: payments are never deleted");
+    /** The payment is disputed or has no room. It rolls its transaction back. */
+    static final class NotReservedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final RefusalCode code;
+
+        NotReservedException(RefusalCode code) {
+            super(code.word());
+            this.code = code;
         }
-        return payment;
     }
 
-    /** The payment, which must be stored, locked. */
-    static PaymentsRecord lock(DSLContext sql, String scope, String paymentId) {
-        return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).forUpdate().fetchSingle();
+    /** Reserves the refund's amount, or throws {@link NotReservedException}. */
+    static void reserve(DSLContext sql, RefundJobsRecord job) {
+        if (tryToReserve(sql, job)) {
+            return;
+        }
+        // The reason is read under the payment's lock. By then another refund may have freed its amount.
+        if (sql.selectFrom(PAYMENTS)
+                .where(is(job.getScope(), job.getPaymentId()))
+                .forUpdate()
+                .fetchSingle()
+                .getDisputed()) {
+            throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
+        }
+        if (!tryToReserve(sql, job)) {
+            throw new NotReservedException(RefusalCode.EXCEEDS_REFUNDABLE);
+        }
     }
 
-    /** Promises the amount, if the payment is not disputed and has room; false otherwise. Question and change are one statement. */
-    static boolean reserve(DSLContext sql, RefundRequest request) {
-        long amountMinor = request.amount().minor();
-        int rows = sql.update(PAYMENTS)
-                .set(PAYMENTS.RESERVED_MINOR, PAYMENTS.RESERVED_MINOR.plus(amountMinor))
-                .where(is(request.key().scope().value(), request.paymentId()))
-                .and(PAYMENTS.DISPUTED.isFalse())
-                .and(PAYMENTS.RESERVED_MINOR
-                        .plus(PAYMENTS.REFUNDED_MINOR)
-                        .minus(PAYMENTS.EXCESS_MINOR)
-                        .plus(amountMinor)
-                        .le(PAYMENTS.CAPTURED_MINOR))
-                .execute();
+    private static boolean tryToReserve(DSLContext sql, RefundJobsRecord job) {
+        long amountMinor = job.getAmountMinor();
+        int rows = PlainSql.execute(
+                sql,
+                "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE scope = ? AND payment_id = ? "
+                        + "AND NOT disputed AND reserved_minor + refunded_minor - excess_minor + ? <= captured_minor",
+                amountMinor,
+                job.getScope(),
+                job.getPaymentId(),
+                amountMinor);
         return rows == 1;
     }
 
-    /** Books a refund that happened: the promise becomes a fact, and the business row says so. */
-    static void book(DSLContext sql, RefundJobsRecord job) {
-        bookMoved(sql, job, new Moved(StoredRefund.amount(job), true));
-    }
-
-    /**
-     * What really moved.
-     *
-     * @param money how much
-     * @param wasPromised whether the refund's amount was still promised; it is not, once the refund had failed
-     */
-    record Moved(Money money, boolean wasPromised) {}
-
-    /** Books what really moved, also beyond the room that the payment has: that is the excess. The whole promise is used up. */
-    static void bookMoved(DSLContext sql, RefundJobsRecord job, Moved moved) {
+    /** Books and returns what moved, also beyond what was captured: that is the excess. {@code reserved} is used up, in minor units. */
+    static Money book(DSLContext sql, RefundJobsRecord job, Money moved, long reserved) {
         // No exchange rate is known, so money of another currency counts as what was ordered.
-        boolean foreign = !moved.money().currency().equals(job.getCurrency());
-        long counted = foreign ? job.getAmountMinor() : moved.money().minor();
-        sql.insertInto(PAYMENT_REFUNDS)
-                .set(PAYMENT_REFUNDS.JOB_ID, job.getId())
-                .set(PAYMENT_REFUNDS.SCOPE, job.getScope())
-                .set(PAYMENT_REFUNDS.PAYMENT_ID, job.getPaymentId())
-                .set(PAYMENT_REFUNDS.AMOUNT_MINOR, moved.money().minor())
-                .set(PAYMENT_REFUNDS.CURRENCY, moved.money().currency())
-                .set(PAYMENT_REFUNDS.COUNTED_MINOR, foreign ? job.getAmountMinor() : null)
-                .set(PAYMENT_REFUNDS.PROVIDER_REFUND_ID, job.getProviderRefundId())
-                .set(PAYMENT_REFUNDS.COMPLETED_AT, DatabaseClock.NOW)
-                .execute();
-        shift(sql, job, new Shift(moved.wasPromised() ? job.getAmountMinor() : 0, counted));
+        boolean foreign = !moved.currency().equals(job.getCurrency());
+        long counted = foreign ? job.getAmountMinor() : moved.minor();
+        PlainSql.execute(
+                sql,
+                "INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, "
+                        + "counted_minor, provider_refund_id, completed_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                job.getId(),
+                job.getScope(),
+                job.getPaymentId(),
+                moved.minor(),
+                moved.currency(),
+                foreign ? job.getAmountMinor() : null,
+                job.getProviderRefundId(),
+                job.getUpdatedAt());
+        shift(sql, job, new Shift(reserved, counted));
+        return moved;
     }
 
     /** What was booked for that refund, also if it came back later; null if nothing was. */
@@ -123,7 +126,7 @@ final class Balances {
                 .execute();
         if (rows != 1) {
             throw new IllegalStateException(
-                    "the business row of refund " + StoredRefund.key(job) + " is missing: run ./refunds verify");
+                    "the business row of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
         }
         var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)
@@ -145,26 +148,21 @@ final class Balances {
     // when a promise is taken back, the payment would offer room that it does not have. It is the first assignment
     // because MySQL evaluates them from left to right: it must see the sums of before.
     private static void shift(DSLContext sql, RefundJobsRecord job, Shift by) {
-        Field<Long> over = PAYMENTS.RESERVED_MINOR
-                .plus(PAYMENTS.REFUNDED_MINOR)
-                .plus(by.refunded() - by.released())
-                .minus(PAYMENTS.CAPTURED_MINOR);
-        requireReserved(
-                sql.update(PAYMENTS)
-                        .set(PAYMENTS.EXCESS_MINOR, DSL.greatest(DSL.inline(0L), over))
-                        .set(PAYMENTS.RESERVED_MINOR, PAYMENTS.RESERVED_MINOR.minus(by.released()))
-                        .set(PAYMENTS.REFUNDED_MINOR, PAYMENTS.REFUNDED_MINOR.plus(by.refunded()))
-                        .where(is(job.getScope(), job.getPaymentId()))
-                        .and(PAYMENTS.RESERVED_MINOR.ge(by.released()))
-                        .and(PAYMENTS.REFUNDED_MINOR.ge(-by.refunded()))
-                        .execute(),
-                job);
-    }
-
-    private static void requireReserved(int rows, RefundJobsRecord job) {
+        int rows = PlainSql.execute(
+                sql,
+                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + ? - "
+                        + "captured_minor), reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? "
+                        + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?",
+                by.refunded() - by.released(),
+                by.released(),
+                by.refunded(),
+                job.getScope(),
+                job.getPaymentId(),
+                by.released(),
+                -by.refunded());
         if (rows != 1) {
-            throw new IllegalStateException("the reservation of refund " + StoredRefund.key(job)
-                    + " is missing on payment " + job.getPaymentId() + ": run ./refunds verify");
+            throw new IllegalStateException("the reservation of refund " + Jobs.key(job) + " is missing on payment "
+                    + job.getPaymentId() + ": run ./refunds verify");
         }
     }
 }

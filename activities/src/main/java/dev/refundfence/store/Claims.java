@@ -1,42 +1,31 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.Attempt;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+
+import dev.refundfence.observation.PlainSql;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.ClaimAnswer.Busy;
-import dev.refundfence.refund.ClaimAnswer.Claimed;
-import dev.refundfence.refund.ClaimAnswer.Closed;
-import dev.refundfence.refund.ClaimAnswer.InReview;
-import dev.refundfence.refund.ClaimAnswer.NeedsGate;
-import dev.refundfence.refund.ClaimAnswer.NotDue;
-import dev.refundfence.refund.ClaimAnswer.Paused;
-import dev.refundfence.refund.ClaimAnswer.Spent;
-import dev.refundfence.refund.ClaimAnswer.Weigh;
-import dev.refundfence.refund.ClaimKind;
-import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WeighAnswer.Weighing;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
-import org.jooq.DSLContext;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives refunds to holders, one at a time. The holder is whoever's COMMIT was confirmed. After a {@link CommitUnknownException} the same
- * claim id, and no other, may be asked with again: the row tells by that id. Thread-safe.
+ * Gives refunds to holders, one at a time. After a {@link CommitUnknownException} the same claim id may be asked with again: the row tells
+ * by that id. Thread-safe.
  */
 public final class Claims {
-
     static final Duration PAUSE_RETRY = Duration.ofSeconds(30);
-    private static final Duration LONGEST_PAUSE_RETRY = Duration.ofHours(1);
-
     static final String WRONG_ACCOUNT = "wrong_account";
+    private static final Duration LONGEST_PAUSE_RETRY = Duration.ofHours(1);
 
     private final Transactions transactions;
     private final Holder holder;
@@ -58,104 +47,101 @@ public final class Claims {
     }
 
     /**
-     * Asks for the refund. The same claim id gets the same answer while it holds the row.
+     * Asks for the refund. The same claim id gets the same fence while it holds the row.
      *
      * @param claimId random, made by the workflow before it asked
-     * @param throughGate whether this claim has paid for a call of the provider's budget
+     * @param budget takes one call from that provider's budget, if it has one; runs under the row's lock, so it must not wait
      */
-    public ClaimAnswer claim(long jobId, UUID claimId, boolean throughGate) {
+    public ClaimAnswer claim(RefundKey key, UUID claimId, Predicate<String> budget) {
         return transactions.end(sql -> {
-            RefundJobsRecord job = Jobs.lock(sql, jobId);
-            ClaimGround ground = ClaimGround.read(sql, job, claimId);
-            return new Asked(sql, ground.of(job), ground, claimId).answer(throughGate);
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null) {
+                return Ending.rollBack(new ClaimAnswer(Result.NOT_FOUND, null, null));
+            }
+            if (claimId.toString().equals(refund.row.getClaimId())) {
+                return Ending.rollBack(claimed(refund));
+            }
+            ClaimAnswer refusal = refusal(refund, claimId, budget);
+            return refusal == null ? Ending.commit(take(refund, claimId)) : Ending.rollBack(refusal);
         });
     }
 
-    /** One question, under the row's lock. */
-    private final class Asked {
-        private final DSLContext sql;
-        private final StoredRefund refund;
-        private final RefundJobsRecord job;
-        private final ClaimGround ground;
-        private final UUID claimId;
-
-        Asked(DSLContext sql, StoredRefund refund, ClaimGround ground, UUID claimId) {
-            this.sql = sql;
-            this.refund = refund;
-            this.job = refund.row();
-            this.ground = ground;
-            this.claimId = claimId;
+    /** All that a claim checks; null if nothing is in its way. */
+    private @Nullable ClaimAnswer refusal(LockedRefund refund, UUID claimId, Predicate<String> budget) {
+        RefundStatus status = refund.status();
+        RefundHistory history = refund.history();
+        if (history.claims().stream().anyMatch(claim -> claim.claimId().equals(claimId.toString()))) {
+            return new ClaimAnswer(Result.SPENT, status, null);
         }
-
-        Ending<ClaimAnswer> answer(boolean throughGate) {
-            if (refund.state() == RefundState.RUNNING && claimId.toString().equals(job.getClaimId())) {
-                return Ending.rollBack(held(NextAction.of(job.getNextAction())));
-            }
-            if (ground.claimSeen()) {
-                return Ending.rollBack(new Spent());
-            }
-            return switch (refund.state()) {
-                case READY -> ifDue(throughGate);
-                case RUNNING -> ifAbandoned(throughGate);
-                case MANUAL_REVIEW -> Ending.rollBack(new InReview(refund.status()));
-                case SUCCEEDED, FAILED, RETURNED, CANCELLED -> Ending.rollBack(new Closed(refund.status()));
-            };
+        if (status.dueIn() == null) {
+            return new ClaimAnswer(status.state().isClosed() ? Result.CLOSED : Result.IN_REVIEW, status, null);
         }
-
-        // Which kind of claim it is stands in its own record. One that weighs must not be told that it may call.
-        private ClaimAnswer held(NextAction action) {
-            Fence fence = fence(job.getAttempt());
-            return Attempts.lock(sql, fence).getKind().equals(ClaimKind.WEIGH.word())
-                    ? new Weigh(new Weighing(fence, action))
-                    : new Claimed(fence, action, ground.lastWasTakenOver());
+        if (status.dueIn().isPositive()) {
+            return new ClaimAnswer(refund.holder() == null ? Result.NOT_DUE : Result.BUSY, status, null);
         }
-
-        private Ending<ClaimAnswer> ifDue(boolean throughGate) {
-            Duration wait = refund.until(job.getNextRunAt());
-            return wait.isPositive()
-                    ? Ending.rollBack(new NotDue(wait))
-                    : ifAllowed(NextAction.of(job.getNextAction()), Cause.CLAIMED, throughGate);
+        if (!refund.row.getProviderAccount().equals(accounts.apply(status.provider()))) {
+            return paused(refund, WRONG_ACCOUNT, Jobs.dueAt(refund.row));
         }
-
-        // Whatever the lost holder was about to do may have happened: the next step is always to ask, never to send.
-        private Ending<ClaimAnswer> ifAbandoned(boolean throughGate) {
-            Duration wait = refund.until(job.getLeaseUntil());
-            return wait.isPositive()
-                    ? Ending.rollBack(new Busy(wait))
-                    : ifAllowed(NextAction.RECONCILE, Cause.TAKEN_OVER, throughGate);
+        if (history.pause() != null && action(refund) == NextAction.SEND) {
+            return paused(refund, history.pause(), history.switchedAt());
         }
+        // Last, so that a claim that is refused anyway costs no call. A proof needs none.
+        return Evidence.hasUnreadProof(refund) || budget.test(status.provider())
+                ? null
+                : new ClaimAnswer(Result.NEEDS_GATE, status, null);
+    }
 
-        // The gate comes last: a claim that would be refused anyway must not spend a call of the provider's budget.
-        private Ending<ClaimAnswer> ifAllowed(NextAction action, Cause cause, boolean throughGate) {
-            if (!job.getProviderAccount().equals(accounts.apply(job.getProvider()))) {
-                return Ending.rollBack(new Paused(WRONG_ACCOUNT, asLongAgain(overdueFor())));
-            }
-            String pause = ground.pause();
-            if (action == NextAction.SEND && pause != null) {
-                return Ending.rollBack(
-                        new Paused(pause, asLongAgain(Switches.pausedFor(sql, job.getProvider(), ground.now()))));
-            }
-            return throughGate ? Ending.commit(take(action, cause)) : Ending.rollBack(new NeedsGate());
-        }
+    // The wait grows with the pause, so that a paused backlog is no load. The sweep wakes it after the pause.
+    private static ClaimAnswer paused(LockedRefund refund, String why, @Nullable Instant since) {
+        long lasted = since == null ? 0 : Duration.between(since, refund.now()).toSeconds();
+        Duration wait =
+                Duration.ofSeconds(Math.clamp(lasted, PAUSE_RETRY.toSeconds(), LONGEST_PAUSE_RETRY.toSeconds()));
+        return new ClaimAnswer(Result.PAUSED, refund.status().delayed(wait, "paused: " + why), null);
+    }
 
-        private Duration overdueFor() {
-            Instant due = job.getLeaseUntil() == null ? job.getNextRunAt() : job.getLeaseUntil();
-            return DatabaseClock.between(due, ground.now());
-        }
+    // A takeover and a closed refund always look up: a send may have been carried out.
+    private static NextAction action(LockedRefund refund) {
+        return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
+    }
 
-        // A backlog that asked at a fixed pace would be a load of its own. When the cause is gone the sweep wakes it.
-        private static Duration asLongAgain(Duration waited) {
-            return Collections.max(List.of(PAUSE_RETRY, Collections.min(List.of(waited, LONGEST_PAUSE_RETRY))));
+    private ClaimAnswer take(LockedRefund refund, UUID claimId) {
+        RefundJobsRecord row = refund.row;
+        boolean closed = refund.state().isClosed();
+        boolean takeover = refund.holder() != null;
+        if (takeover) {
+            refund.endClaim(Cause.TAKEN_OVER.word());
+            Transactions.tellOnceCommitted(refund.sql, new RefundNews.TakenOver());
         }
+        row.setNextAction(action(refund).word());
+        row.setAttempt(row.getAttempt() + 1);
+        row.setClaimId(claimId.toString());
+        row.setLeaseUntil(refund.now().plus(holder.lease()));
+        if (closed) {
+            refund.update();
+        } else {
+            Transitions.apply(
+                    refund, takeover ? Cause.TAKEN_OVER : Cause.CLAIMED, holder.worker(), row.getNextAction());
+        }
+        PlainSql.execute(
+                refund.sql,
+                "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, worker) VALUES (?,"
+                        + " ?, ?, ?, ?, ?)",
+                row.getId(),
+                row.getAttempt(),
+                row.getClaimId(),
+                closed ? RefundHistory.VERIFY : row.getNextAction(),
+                refund.now(),
+                holder.worker());
+        return claimed(refund);
+    }
 
-        private Claimed take(NextAction action, Cause cause) {
-            Fence fence = Taking.next(job, claimId);
-            Taking.take(sql, refund, new Taking.Wish(fence, action, ClaimKind.of(action), cause), holder);
-            return new Claimed(fence, action, cause == Cause.TAKEN_OVER);
-        }
+    private static ClaimAnswer claimed(LockedRefund refund) {
+        return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.holder());
+    }
 
-        private Fence fence(long attempt) {
-            return new Fence(job.getId(), new Attempt(attempt), claimId);
-        }
+    /** How many refunds this process has claimed and nobody has written yet. */
+    public int held() {
+        return transactions.read(sql -> sql.fetchCount(
+                REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AS.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
     }
 }

@@ -27,7 +27,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
-    AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request) {
+    AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
         String scope = request.key().scope().value();
         Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
         if (limits.isEmpty()) {
@@ -35,7 +35,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && add(sql, scope, amount) <= limit.minor()
+        return amount.minor() <= limit.minor() && add(sql, scope, amount, now) <= limit.minor()
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
@@ -45,8 +45,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** Answers today's total with this amount. */
-    private static long add(DSLContext sql, String scope, Money amount) {
-        Instant today = DatabaseClock.read(sql).truncatedTo(ChronoUnit.DAYS);
+    private static long add(DSLContext sql, String scope, Money amount, Instant now) {
+        Instant today = now.truncatedTo(ChronoUnit.DAYS);
         var insert = sql.insertInto(DAILY_TOTALS)
                 .set(DAILY_TOTALS.SCOPE, scope)
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())

@@ -26,21 +26,51 @@ public final class Databases {
     /** These hold whatever the address says: a write's meaning or a lease's length hangs on each of them. */
     private static final Map<String, String> ALWAYS = Map.of(
             // Sessions in UTC, so that no time is shifted by anybody's zone.
-            "connectionTimeZone", "UTC",
-            "forceConnectionTimeZoneToSession", "true",
-            "preserveInstants", "true",
+            "connectionTimeZone",
+            "UTC",
+            "forceConnectionTimeZoneToSession",
+            "true",
+            "preserveInstants",
+            "true",
+            // The types that PlainSql reads.
+            "treatMysqlDatetimeAsTimestamp",
+            "false",
+            "tinyInt1isBit",
+            "true",
             // Matched rows are counted: a repeated write that changes nothing still says that its fence held.
-            "useAffectedRows", "false",
+            "useAffectedRows",
+            "false",
             // Rewritten batches lose the counts of single statements.
-            "rewriteBatchedStatements", "false",
+            "rewriteBatchedStatements",
+            "false",
             // Else the driver asks the server before every write whether it may write, which the server says anyway.
-            "readOnlyPropagatesToServer", "false",
+            "readOnlyPropagatesToServer",
+            "false",
             // A statement that was sent again by the driver could be applied twice.
-            "autoReconnect", "false",
-            "allowMultiQueries", "false");
+            "autoReconnect",
+            "false",
+            "allowMultiQueries",
+            "false");
 
-    /** Milliseconds. Both are infinite by default; the address may name others. The read waits longer than a lock-wait time-out. */
-    private static final Map<String, String> UNLESS_GIVEN = Map.of("connectTimeout", "3000", "socketTimeout", "15000");
+    /** The address may name others. */
+    private static final Map<String, String> UNLESS_GIVEN = Map.of(
+            // Milliseconds; infinite by default. The read waits longer than a lock-wait time-out.
+            "connectTimeout",
+            "3000",
+            "socketTimeout",
+            "15000",
+            // Parsing each statement once a connection saves a third of the store's processor time.
+            "useServerPrepStmts",
+            "true",
+            "cachePrepStmts",
+            "true",
+            "prepStmtCacheSize",
+            "64",
+            "prepStmtCacheSqlLimit",
+            "4096",
+            // Else the driver builds a span for every statement, which nobody collects.
+            "openTelemetry",
+            "DISABLED");
 
     private static final Duration BORROW_WITHIN = Duration.ofSeconds(5);
 

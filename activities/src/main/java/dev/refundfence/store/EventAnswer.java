@@ -10,9 +10,9 @@ public sealed interface EventAnswer {
      *
      * @param observationId the row
      * @param refund the refund
-     * @param unread whether it waits to be weighed; false if it agrees with how its refund is closed
+     * @param wake whether the refund is due earlier now, so that its workflow must be woken
      */
-    record Matched(long observationId, RefundRequest refund, boolean unread) implements EventAnswer {}
+    record Matched(long observationId, RefundRequest refund, boolean wake) implements EventAnswer {}
 
     /** Stored now, and it speaks of no refund that is known. */
     record Unmatched(long observationId) implements EventAnswer {}

@@ -3,17 +3,14 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.observation.NewObservation;
+import dev.refundfence.observation.Observation;
 import dev.refundfence.observation.ObservationLog;
-import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +37,7 @@ public final class Events {
      */
     public record Teller(String provider, String account, boolean isProof) {}
 
-    /** Stores it, to be weighed. May be called again with the same event, also after a {@link CommitUnknownException}. */
+    /** Stores it and lets it take effect. May be called again with the same event, also after a {@link CommitUnknownException}. */
     public EventAnswer store(Teller teller, ProviderEvent event) {
         return store(new Told(teller, "event", dedupKey(teller, event.id()), event));
     }
@@ -74,7 +71,7 @@ public final class Events {
 
     private static EventAnswer insert(DSLContext sql, Told told) {
         Long jobId = find(sql, told.teller(), told.event().about());
-        return jobId == null ? unmatched(sql, told) : matched(sql, told, Jobs.lock(sql, jobId));
+        return jobId == null ? unmatched(sql, told) : matched(sql, told, LockedRefund.lock(sql, jobId));
     }
 
     /** Without a lock: neither our key nor, once it is there, the provider's id of a refund ever changes. */
@@ -96,19 +93,13 @@ public final class Events {
                 .fetchOne(REFUND_JOBS.ID);
     }
 
-    private static EventAnswer matched(DSLContext sql, Told told, RefundJobsRecord job) {
-        ProviderOutcome outcome = told.event()
-                .meaning()
-                .apply(Orders.of(job, Balances.get(sql, job).getProviderPaymentId()));
-        long observation = append(sql, told, new Reading(job.getId(), job.getProviderKey(), outcome));
-        UnreadEvidence.add(sql, job.getId(), observation);
-        // Most events tell of a closed refund what its holder heard already. They are weighed here, under the row's
-        // lock, so that nobody has to be woken for them.
-        boolean agrees = RefundState.of(job.getState()).isClosed() && !LateEvidence.contradicts(sql, job.getId());
-        if (agrees) {
-            UnreadEvidence.delete(sql, job.getId(), List.of(observation));
-        }
-        return new EventAnswer.Matched(observation, StoredRefund.request(job), !agrees);
+    private static EventAnswer matched(DSLContext sql, Told told, LockedRefund refund) {
+        ProviderOutcome outcome = told.event().meaning().apply(refund.order());
+        long id = append(sql, told, new Reading(refund.row.getId(), refund.row.getProviderKey(), outcome));
+        boolean wake = Evidence.arrived(
+                refund,
+                new Observation(id, told.kind(), null, outcome, told.teller().isProof(), refund.now()));
+        return new EventAnswer.Matched(id, Jobs.request(refund.row), wake);
     }
 
     // What it says can be judged only against an order, and there is none; its words are kept.

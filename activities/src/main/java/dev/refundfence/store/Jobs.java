@@ -2,68 +2,67 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.observation.UnreadEvidence;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import java.time.Instant;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.Record;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads refunds' rows. Whoever changes one names its state and attempt; see {@link FencedRow} for the holder's writes. */
+/** Reads refunds' rows without a lock, and turns a row into the vocabulary. {@link LockedRefund} is for whoever changes one. */
 final class Jobs {
-
-    private static final Field<Boolean> UNREAD =
-            DSL.field(DSL.exists(UnreadEvidence.of(REFUND_JOBS.ID))).as("is_unread");
-
     private Jobs() {}
 
-    /** Locks the row by its primary key. Always the first lock that a transaction takes: job, then attempt, then payment. */
-    static RefundJobsRecord lock(DSLContext sql, long jobId) {
-        return present(lock(sql, REFUND_JOBS.ID.eq(jobId)), jobId);
+    static Condition is(RefundKey key) {
+        return REFUND_JOBS
+                .SCOPE
+                .eq(key.scope().value())
+                .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
     }
 
-    /** As {@link #lock(DSLContext, long)}, the row of which {@code which} holds; null if it does not. */
-    static @Nullable RefundJobsRecord lock(DSLContext sql, Condition which) {
-        RefundJobsRecord job =
-                sql.selectFrom(REFUND_JOBS).where(which).forUpdate().fetchOne();
-        PausePoint.ROW_LOCKED.reach();
-        return job;
+    static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
+        return sql.fetchOne(REFUND_JOBS, is(key));
     }
 
-    /** How the row stands, with the database's time. Not for decisions, unless this transaction holds the row's lock. */
-    static StoredRefund read(DSLContext sql, long jobId) {
-        return stored(present(
-                sql.select(REFUND_JOBS.fields())
-                        .select(DatabaseClock.NOW, UNREAD)
-                        .from(REFUND_JOBS)
-                        .where(REFUND_JOBS.ID.eq(jobId))
-                        .fetchOne(),
-                jobId));
+    static RefundKey key(RefundJobsRecord row) {
+        return new RefundKey(new Scope(row.getScope()), new OperationKey(row.getOperationKey()));
     }
 
-    /** The refund of that name; null if none is stored. */
-    static @Nullable StoredRefund find(DSLContext sql, RefundKey key) {
-        Record row = sql.select(REFUND_JOBS.fields())
-                .select(DatabaseClock.NOW, UNREAD)
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.SCOPE.eq(key.scope().value()))
-                .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()))
-                .fetchOne();
-        return row == null ? null : stored(row);
+    static Money amount(RefundJobsRecord row) {
+        return new Money(row.getAmountMinor(), row.getCurrency());
     }
 
-    private static StoredRefund stored(Record row) {
-        return new StoredRefund(row.into(REFUND_JOBS), row.get(DatabaseClock.NOW), row.get(UNREAD));
+    /** Without reason and metadata, which must not reach Temporal. */
+    static RefundRequest request(RefundJobsRecord row) {
+        return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
     }
 
-    private static <R> R present(@Nullable R row, long jobId) {
-        if (row == null) {
-            throw new IllegalArgumentException("there is no refund with job id " + jobId
-                    + ": jobs are never deleted, so this id is from another database");
-        }
-        return row;
+    /** When the next claim may be made; null if there is nothing to claim. */
+    static @Nullable Instant dueAt(RefundJobsRecord row) {
+        return row.getLeaseUntil() == null ? row.getNextRunAt() : row.getLeaseUntil();
+    }
+
+    static RefundStatus status(RefundJobsRecord row, Instant now) {
+        Instant due = dueAt(row);
+        String reason = row.getReviewReason() == null ? row.getPendingReason() : row.getReviewReason();
+        return new RefundStatus(
+                row.getId(),
+                row.getProvider(),
+                row.getPaymentId(),
+                amount(row),
+                RefundState.of(row.getState()),
+                NextAction.of(row.getNextAction()),
+                new Attempt(row.getAttempt()),
+                due == null ? null : DatabaseClock.between(now, due),
+                row.getFailureCode() == null ? reason : row.getFailureCode(),
+                row.getProviderRefundId());
     }
 }

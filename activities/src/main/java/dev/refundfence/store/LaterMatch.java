@@ -4,7 +4,6 @@ import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.observation.UnreadEvidence;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -79,14 +78,14 @@ record LaterMatch(long observationId, long jobId, String byWhat) {
     boolean isStored(Transactions transactions) {
         try {
             return transactions.run(sql -> {
-                Jobs.lock(sql, jobId);
+                LockedRefund refund = LockedRefund.lock(sql, jobId);
                 sql.insertInto(OBSERVATION_MATCHES)
                         .set(OBSERVATION_MATCHES.OBSERVATION_ID, observationId)
                         .set(OBSERVATION_MATCHES.JOB_ID, jobId)
                         .set(OBSERVATION_MATCHES.BY_WHAT, byWhat)
                         .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
                         .execute();
-                UnreadEvidence.add(sql, jobId, observationId);
+                Evidence.arrived(refund, refund.history().observation(observationId));
                 return true;
             });
         } catch (DuplicateKeyException faster) {

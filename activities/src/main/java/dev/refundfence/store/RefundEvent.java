@@ -1,58 +1,30 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.observation.PlainSql;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Outgoing events. Each is written in the transaction that makes it true, and delivered later, at least once. */
-enum RefundEvent {
-    ACCEPTED("refund.accepted"),
-    SUCCEEDED("refund.succeeded"),
-    FAILED("refund.failed"),
-    MANUAL_REVIEW("refund.manual_review"),
-    RETURNED("refund.returned"),
-    CANCELLED("refund.cancelled");
+final class RefundEvent {
+    private RefundEvent() {}
 
-    private final String type;
-
-    RefundEvent(String type) {
-        this.type = type;
-    }
-
-    /** Tells it of the refund as its row stands now, this transaction's own changes included. For what moved no money. */
-    void publish(DSLContext sql, RefundJobsRecord row) {
-        publish(sql, row, null);
-    }
-
-    /** As above. {@code moved}: what was booked, which may be another amount than the ordered one. */
-    void publish(DSLContext sql, RefundJobsRecord row, @Nullable Money moved) {
-        if (this != ACCEPTED && !wasRefused(row)) {
-            Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
-            Transactions.tellOnceCommitted(
-                    sql, new RefundNews.Moved(RefundState.of(row.getState()), row.getReviewReason(), sinceAccepted));
-        }
-        sql.insertInto(OUTBOX_EVENTS)
-                .set(OUTBOX_EVENTS.EVENT_ID, UUID.randomUUID().toString())
-                .set(OUTBOX_EVENTS.JOB_ID, row.getId())
-                .set(OUTBOX_EVENTS.TYPE, type)
-                .set(OUTBOX_EVENTS.PAYLOAD, payload(row, moved))
-                .set(OUTBOX_EVENTS.CREATED_AT, DatabaseClock.NOW)
-                .execute();
-    }
-
-    // By acceptance: it was stored as failed, and nobody ever claimed it.
-    private static boolean wasRefused(RefundJobsRecord row) {
-        return row.getState().equals(RefundState.FAILED.word()) && row.getAttempt() == 0;
+    /** {@code moved}: what was booked, which may differ from what was ordered; null if nothing was. */
+    static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
+        PlainSql.execute(
+                sql,
+                "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?)",
+                UUID.randomUUID().toString(),
+                row.getId(),
+                type,
+                payload(row, moved),
+                row.getUpdatedAt());
     }
 
     // As callers see a refund: what says nothing is left out. No reason and no metadata: callers may have written

@@ -56,6 +56,6 @@ public sealed interface RefundNews {
     /** A refund was booked whose payment has given back more than was taken. */
     record Exceeded() implements RefundNews {}
 
-    /** The sweep started or woke the workflow of a refund that nobody looked after. */
+    /** The sweep started a run for a refund that had none. */
     record Swept() implements RefundNews {}
 }

@@ -3,15 +3,14 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.Record1;
 import org.jooq.Record2;
@@ -59,37 +58,29 @@ public final class Refunds {
 
     /** The refund as it stands; null if this caller has none of that key. */
     public RefundFile.@Nullable Refund find(RefundKey key) {
-        return transactions.read(sql ->
-                sql.select(RefundFiles.REFUND).from(REFUND_JOBS).where(is(key)).fetchOne(Record1::value1));
+        return transactions.read(sql -> sql.select(RefundFiles.REFUND)
+                .from(REFUND_JOBS)
+                .where(Jobs.is(key))
+                .fetchOne(Record1::value1));
     }
 
     /** Everything about that refund; null if there is none. */
     public @Nullable RefundFile file(RefundKey key) {
         return transactions.read(sql -> {
-            StoredRefund refund = Jobs.find(sql, key);
-            return refund == null ? null : RefundFiles.of(sql, refund.row().getId());
+            RefundJobsRecord refund = Jobs.find(sql, key);
+            return refund == null ? null : RefundFiles.of(sql, refund.getId());
         });
-    }
-
-    /** The refund in that row; empty if there is no such row. */
-    public Optional<RefundKey> key(long jobId) {
-        return transactions.read(sql -> sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.ID.eq(jobId))
-                .fetchOptional(row -> new RefundKey(new Scope(row.value1()), new OperationKey(row.value2()))));
     }
 
     /** The request that a refund came from, for whoever wakes its workflow. */
     public RefundRequest request(long jobId) {
-        return transactions.read(
-                sql -> StoredRefund.request(Jobs.read(sql, jobId).row()));
+        return transactions.read(sql -> Jobs.request(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId))));
     }
 
     /** As {@link #request(long)}, of a refund that is stored. */
     public RefundRequest request(RefundKey key) {
         return transactions.read(
-                sql -> StoredRefund.request(Objects.requireNonNull(Jobs.find(sql, key), "refunds are never deleted")
-                        .row()));
+                sql -> Jobs.request(Objects.requireNonNull(Jobs.find(sql, key), "refunds are never deleted")));
     }
 
     /** A page of a caller's refunds. */
@@ -104,13 +95,6 @@ public final class Refunds {
         List<Long> numbers = found.keySet().stream().limit(page.limit()).toList();
         return new Listing(
                 numbers.stream().map(found::get).toList(), found.size() > page.limit() ? numbers.getLast() : null);
-    }
-
-    private static Condition is(RefundKey key) {
-        return REFUND_JOBS
-                .SCOPE
-                .eq(key.scope().value())
-                .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
     }
 
     private static Condition which(Page page) {

@@ -18,7 +18,7 @@ public sealed interface ResolutionAnswer {
     /** It could be done now and waits for another person. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}
 
-    /** The refund is not any more what the person saw, or evidence came that nobody weighed: look again. */
+    /** The refund is not any more what the person saw, or it has unread evidence: look again. */
     record ReviewChanged(RefundState state, Attempt attempt) implements ResolutionAnswer {}
 
     /** A send may still be carried out. */

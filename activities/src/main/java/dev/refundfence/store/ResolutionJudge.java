@@ -1,17 +1,15 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.observation.ObservationLog;
-import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -19,15 +17,13 @@ import dev.refundfence.store.ResolutionAnswer.KeyTooOld;
 import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.ResolutionAnswer.TooEarly;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a resolution may be applied now, with the refund's row locked. */
-record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract contract) {
+record ResolutionJudge(DSLContext sql, RefundJobsRecord job, RefundHistory history, ProviderContract contract) {
 
     /** Why not; null if it may. What looking again cures comes first, then what waiting cures, then what nothing cures. */
     @Nullable
@@ -38,24 +34,24 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
         if (!proposal.resolution().restsOnSilence()) {
             return overlookedMismatch(proposal.moved());
         }
-        CallGround ground = CallGround.read(sql, job, contract);
-        if (!ground.sendIsOpen()
-                && sql.fetchExists(
-                        REFUND_ATTEMPTS,
-                        REFUND_ATTEMPTS.JOB_ID.eq(job.getId()),
-                        REFUND_ATTEMPTS.HEARD.eq(Attempts.DECLINED))) {
+        RefundFacts facts = history.facts(job);
+        if (!facts.hasSendInDoubt(contract) && facts.hasDeclinedSend()) {
             // Every send was answered with a refusal: there is nothing to wait for. But a later send may be among lost
             // commits.
             boolean inDoubt = proposal.resolution() == Resolution.CONFIRM_NOTHING_MOVED
-                    && (ground.isOnAnotherServer(sql) || ServerIdentity.needsLookUp(sql, job.getId()));
+                    && (history.serverChanged() || ServerIdentity.needsLookUp(sql, job.getId()));
             return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
         }
-        Duration untilArrived = DatabaseClock.between(ground.now(), lastSendHasArrivedAt());
+        Duration untilArrived = DatabaseClock.between(
+                history.now(),
+                facts.lastSendBegunAt()
+                        .map(begun -> begun.plus(contract.patience().maxInFlight()))
+                        .orElse(null));
         if (untilArrived.isPositive()) {
             return new TooEarly(untilArrived);
         }
         boolean sends = proposal.resolution() == Resolution.SEND_AGAIN;
-        return sends && ground.isKeyTooOld(job.getFirstSentAt(), contract.resendWindow()) ? new KeyTooOld() : null;
+        return sends && facts.isKeyTooOld(contract, history.now()) ? new KeyTooOld() : null;
     }
 
     // A person may overrule the currency in the provider's answer, but only by naming one.
@@ -96,9 +92,9 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
                 && job.getAttempt() == proposal.seen().attempt().number();
     }
 
-    // Evidence that nobody weighed may be the very proof that money moved.
+    // Unread evidence may be the very proof that money moved.
     private boolean isUnheard(Resolution resolution) {
-        return resolution.restsOnSilence() && UnreadEvidence.isLeftBeside(sql, job.getId(), List.of());
+        return resolution.restsOnSilence() && !history.unread().isEmpty();
     }
 
     // A failure was a proof too. Only the provider's own verified word about this very refund outweighs it, and a
@@ -125,16 +121,5 @@ record ResolutionJudge(DSLContext sql, RefundJobsRecord job, ProviderContract co
                                 .and(later.OUTCOME.eq(new Failed("", "").word()))
                                 .and(later.VERIFIED.isTrue())
                                 .and(later.ID.gt(PROVIDER_OBSERVATIONS.ID))));
-    }
-
-    /** From when on no send can be carried out any more; null if none was begun. */
-    private @Nullable Instant lastSendHasArrivedAt() {
-        Instant begun = sql.select(DSL.max(REFUND_ATTEMPTS.CALLED_AT))
-                .from(REFUND_ATTEMPTS)
-                .where(REFUND_ATTEMPTS.JOB_ID.eq(job.getId()))
-                .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND.word()))
-                .fetchSingle()
-                .value1();
-        return begun == null ? null : begun.plus(contract.patience().maxInFlight());
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,8 +14,6 @@ import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.Receipt;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -25,46 +23,38 @@ final class ResolutionWrite {
 
     private ResolutionWrite() {}
 
-    /** False, and to be rolled back, if the refund does not stand any more as it was seen. */
-    static boolean apply(DSLContext sql, ProposedResolution proposed, @Nullable String approver) {
+    /** For a resolution that {@link ResolutionJudge} has let through under the same lock. */
+    static void apply(LockedRefund refund, ProposedResolution proposed, @Nullable String approver) {
         Proposal proposal = proposed.proposal();
-        Seen seen = proposal.seen();
+        RefundJobsRecord row = refund.row;
+        proposed.markApplied(refund.sql, approver);
         if (proposal.resolution() == Resolution.DISMISS) {
-            proposed.markApplied(sql, approver);
-            return true;
+            return;
         }
-        Move move = move(proposal);
-        if (proposal.resolution() == Resolution.SEND_AGAIN && ServerIdentity.needsLookUp(sql, seen.jobId())) {
-            // An earlier send_again and its success may be among the lost commits.
-            move.columns().put(REFUND_JOBS.NEXT_ACTION, NextAction.RECONCILE.word());
-        }
-        if (!FencedRow.update(sql, seen, move.columns())) {
-            return false;
-        }
-        RefundJobsRecord job = Jobs.read(sql, seen.jobId()).row();
-        observe(sql, proposed, job);
-        proposed.markApplied(sql, approver);
-        Attempts.endOpen(sql, seen, move.cause());
-        Transitions.add(
-                sql,
-                new Transitions.Change(seen.jobId(), seen.attempt().number(), seen.state(), move.cause()),
-                approver == null ? proposal.proposedBy() : proposal.proposedBy() + ", approved by " + approver,
-                move.reason());
-        book(sql, proposal, job);
-        return true;
-    }
-
-    private static Move move(Proposal proposal) {
-        RefundState from = proposal.seen().state();
+        Cause cause = Cause.of(proposal.resolution().word());
         String reason = proposal.grounds().reason();
-        Proposal.Moved moved = proposal.moved();
-        return switch (proposal.resolution()) {
-            case CONFIRM_SUCCEEDED -> Move.confirmSucceeded(from, named(moved), reason);
-            case CONFIRM_NOTHING_MOVED -> Move.confirmNothingMoved(from, reason);
-            case LOOK_UP_AGAIN -> Move.backFromReview(from, Cause.LOOK_UP_AGAIN, reason);
-            case SEND_AGAIN -> Move.backFromReview(from, Cause.SEND_AGAIN, reason);
-            case DISMISS -> throw new IllegalArgumentException("dismiss changes no state");
-        };
+        if (cause == Cause.CONFIRM_SUCCEEDED) {
+            row.setProviderRefundId(named(proposal.moved()));
+            row.setFailureCode(null);
+        } else if (cause == Cause.CONFIRM_NOTHING_MOVED) {
+            row.setFailureCode(cause.word());
+        } else {
+            // An earlier send_again and its success may be among lost commits.
+            boolean send = cause == Cause.SEND_AGAIN && !ServerIdentity.needsLookUp(refund.sql, row.getId());
+            row.setNextAction((send ? NextAction.SEND : NextAction.RECONCILE).word());
+            row.setNextRunAt(refund.now());
+            // Callers read it: what a person wrote stays in the transition.
+            row.setPendingReason("reviewed: " + cause.word());
+            reason = row.getNextAction() + ": " + reason;
+        }
+        String actor = proposal.proposedBy() + (approver == null ? "" : ", approved by " + approver);
+        Transitions.apply(refund, new Transitions.Change(cause, actor, reason, moved(proposal, row)));
+        observe(refund.sql, proposed, row);
+        if (cause == Cause.CONFIRM_SUCCEEDED
+                && refund.sql.fetchExists(
+                        PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.EXCESS_MINOR.gt(0L))) {
+            Transactions.tellOnceCommitted(refund.sql, new RefundNews.Exceeded());
+        }
     }
 
     private static String named(Proposal.@Nullable Moved moved) {
@@ -74,41 +64,17 @@ final class ResolutionWrite {
         return moved.providerRefundId();
     }
 
-    private static void book(DSLContext sql, Proposal proposal, RefundJobsRecord job) {
-        switch (proposal.resolution()) {
-            case CONFIRM_SUCCEEDED -> {
-                Balances.Moved moved = moved(proposal, job);
-                Balances.bookMoved(sql, job, moved);
-                if (Balances.get(sql, job).getExcessMinor() > 0) {
-                    Transactions.tellOnceCommitted(sql, new RefundNews.Exceeded());
-                }
-                RefundEvent.SUCCEEDED.publish(sql, job, moved.money());
-            }
-            case CONFIRM_NOTHING_MOVED -> {
-                Balances.release(sql, job);
-                RefundEvent.FAILED.publish(sql, job);
-            }
-            case LOOK_UP_AGAIN, SEND_AGAIN, DISMISS -> {
-                // The money stays promised; the next event says what came of it.
-            }
-        }
-    }
-
-    // A failure gave its promise back, so what is confirmed after it takes the room that the payment has by now.
-    private static Balances.Moved moved(Proposal proposal, RefundJobsRecord job) {
-        Proposal.Moved moved = proposal.moved();
-        Money ordered = StoredRefund.amount(job);
-        return new Balances.Moved(
-                moved == null ? ordered : moved.money(ordered), proposal.seen().state() != RefundState.FAILED);
+    private static Money moved(Proposal proposal, RefundJobsRecord job) {
+        return proposal.moved() == null ? Jobs.amount(job) : proposal.moved().money(Jobs.amount(job));
     }
 
     /**
      * The person's evidence, as an observation. Stored when it is applied and not when it is proposed: as long as nobody approved it, no
-     * other decision may take it for a proof. It needs no weighing, since this very transaction acts on it.
+     * other decision may take it for a proof. It is not marked unread, since this very transaction acts on it.
      */
     private static void observe(DSLContext sql, ProposedResolution proposed, RefundJobsRecord job) {
         Proposal proposal = proposed.proposal();
-        Money amount = proposal.moved() == null ? null : moved(proposal, job).money();
+        Money amount = proposal.moved() == null ? null : moved(proposal, job);
         Transactions.tellOnceCommitted(sql, new RefundNews.Observed("resolution", true));
         ObservationLog.append(
                 sql,

@@ -1,6 +1,5 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -12,6 +11,7 @@ import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.ResolutionAnswer.NotFound;
 import dev.refundfence.store.ResolutionAnswer.OwnResolution;
 import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
@@ -39,29 +39,32 @@ public final class Resolutions {
      * until a newer one replaces it.
      */
     public ResolutionAnswer propose(Proposal proposal) {
-        return transactions.end(sql -> ask(sql, proposal, stored -> Ending.commit(new AwaitingApproval(stored.id()))));
+        return transactions.end(
+                sql -> ask(sql, proposal, (refund, stored) -> Ending.commit(new AwaitingApproval(stored.id()))));
     }
 
     /** As {@link #propose}, and applies it at once: for what needs no second person. */
     public ResolutionAnswer applyAlone(Proposal proposal) {
         return orAmbiguous(
                 proposal.moved(),
-                () -> transactions.end(sql -> ask(sql, proposal, stored -> apply(sql, stored, null))));
+                () -> transactions.end(sql -> ask(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
     }
 
     private Ending<ResolutionAnswer> ask(
-            DSLContext sql, Proposal proposal, Function<ProposedResolution, Ending<ResolutionAnswer>> then) {
-        RefundJobsRecord job = Jobs.lock(sql, proposal.seen().jobId());
+            DSLContext sql,
+            Proposal proposal,
+            BiFunction<LockedRefund, ProposedResolution, Ending<ResolutionAnswer>> then) {
+        LockedRefund refund = LockedRefund.lock(sql, proposal.seen().jobId());
         ReviewResolutionsRecord same = ProposedResolution.same(sql, proposal);
         if (same != null && same.getAppliedAt() != null) {
-            return Ending.rollBack(
-                    new AlreadyApplied(same.getId(), Jobs.read(sql, job.getId()).status()));
+            return Ending.rollBack(new AlreadyApplied(same.getId(), refund.status()));
         }
-        ResolutionAnswer refusal = refusal(sql, job, proposal);
+        ResolutionAnswer refusal = refusal(refund, proposal);
         if (refusal != null) {
             return Ending.rollBack(refusal);
         }
         return then.apply(
+                refund,
                 same == null || ProposedResolution.isReplaced(sql, same)
                         ? ProposedResolution.add(sql, proposal)
                         : new ProposedResolution(same.getId(), proposal));
@@ -85,39 +88,33 @@ public final class Resolutions {
     }
 
     private Ending<ResolutionAnswer> approveLocked(DSLContext sql, long id, long jobId, String approver) {
-        RefundJobsRecord job = Jobs.lock(sql, jobId);
+        LockedRefund refund = LockedRefund.lock(sql, jobId);
         ReviewResolutionsRecord row = ProposedResolution.find(sql, id);
         if (row == null || row.getAppliedAt() != null) {
-            return Ending.rollBack(
-                    row == null
-                            ? new NotFound()
-                            : new AlreadyApplied(id, Jobs.read(sql, jobId).status()));
+            return Ending.rollBack(row == null ? new NotFound() : new AlreadyApplied(id, refund.status()));
         }
         if (ProposedResolution.isReplaced(sql, row)) {
-            return Ending.rollBack(new ReviewChanged(RefundState.of(job.getState()), new Attempt(job.getAttempt())));
+            return Ending.rollBack(
+                    new ReviewChanged(refund.state(), refund.status().attempt()));
         }
-        RefundState seen = ProposedResolution.stateSeen(sql, row, RefundState.of(job.getState()));
+        RefundState seen = ProposedResolution.stateSeen(sql, row, refund.state());
         ProposedResolution proposed = ProposedResolution.of(row, seen);
-        ResolutionAnswer refusal = refusal(sql, job, proposed.proposal());
-        return refusal == null ? apply(sql, proposed, approver) : Ending.rollBack(refusal);
+        ResolutionAnswer refusal = refusal(refund, proposed.proposal());
+        return refusal == null ? apply(refund, proposed, approver) : Ending.rollBack(refusal);
     }
 
-    private @Nullable ResolutionAnswer refusal(DSLContext sql, RefundJobsRecord job, Proposal proposal) {
+    private @Nullable ResolutionAnswer refusal(LockedRefund refund, Proposal proposal) {
+        RefundJobsRecord job = refund.row;
         ProviderContract contract = contracts.apply(job.getProvider());
         return contract == null
                 ? new ResolutionAnswer.ProviderUnknown(job.getProvider())
-                : new ResolutionJudge(sql, job, contract).refusal(proposal);
+                : new ResolutionJudge(refund.sql, job, refund.history(), contract).refusal(proposal);
     }
 
     private static Ending<ResolutionAnswer> apply(
-            DSLContext sql, ProposedResolution proposed, @Nullable String approver) {
-        if (!ResolutionWrite.apply(sql, proposed, approver)) {
-            StoredRefund now = Jobs.read(sql, proposed.proposal().seen().jobId());
-            return Ending.rollBack(new ReviewChanged(now.state(), now.status().attempt()));
-        }
-        return Ending.commit(new Applied(
-                proposed.id(),
-                Jobs.read(sql, proposed.proposal().seen().jobId()).status()));
+            LockedRefund refund, ProposedResolution proposed, @Nullable String approver) {
+        ResolutionWrite.apply(refund, proposed, approver);
+        return Ending.commit(new Applied(proposed.id(), refund.status()));
     }
 
     // An id that another refund has is an answer and not a fault: a person mistook one refund for the other.

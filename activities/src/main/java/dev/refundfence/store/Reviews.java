@@ -5,10 +5,12 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
 import dev.refundfence.refund.VerifyEnd;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -103,16 +105,16 @@ public final class Reviews {
     /** How that refund stands, to be resolved as it was seen under {@code attempt}; null if there is none. */
     public @Nullable Standing standing(RefundKey key) {
         return transactions.read(sql -> {
-            StoredRefund refund = Jobs.find(sql, key);
+            RefundJobsRecord refund = Jobs.find(sql, key);
             return refund == null
                     ? null
                     : new Standing(
                             new Seen(
-                                    refund.row().getId(),
-                                    refund.state(),
-                                    refund.status().attempt()),
-                            refund.row().getAmountMinor(),
-                            refund.row().getCurrency());
+                                    refund.getId(),
+                                    RefundState.of(refund.getState()),
+                                    new Attempt(refund.getAttempt())),
+                            refund.getAmountMinor(),
+                            refund.getCurrency());
         });
     }
 

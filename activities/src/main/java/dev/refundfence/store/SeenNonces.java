@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.REQUEST_NONCES;
 
+import dev.refundfence.observation.PlainSql;
 import java.time.Duration;
 
 /**
@@ -29,12 +30,12 @@ public final class SeenNonces {
      */
     public boolean take(String client, String path, String nonce) {
         try {
-            transactions.run(sql -> sql.insertInto(REQUEST_NONCES)
-                    .set(REQUEST_NONCES.CLIENT, client)
-                    .set(REQUEST_NONCES.PATH, path)
-                    .set(REQUEST_NONCES.NONCE, nonce)
-                    .set(REQUEST_NONCES.SEEN_AT, DatabaseClock.NOW)
-                    .execute());
+            transactions.run(sql -> PlainSql.execute(
+                    sql,
+                    "INSERT INTO request_nonces (client, path, nonce, seen_at) VALUES (?, ?, ?, UTC_TIMESTAMP(6))",
+                    client,
+                    path,
+                    nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;

@@ -6,8 +6,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.ClaimKind;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.ProviderSwitch.By;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerIdentity {
 
     /** Why sends are paused on a server that nobody adopted. */
-    public static final String DATABASE_CHANGED = BeginningCall.DATABASE_CHANGED;
+    public static final String DATABASE_CHANGED = "database_changed";
 
     private static final int PAGE = 1_000;
     private static final int ONLY_ROW = 1;
@@ -38,6 +37,14 @@ public final class ServerIdentity {
 
     private static final Condition IS_TO_BE_SENT =
             REFUND_JOBS.STATE.eq(RefundState.READY.word()).and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND.word()));
+
+    /**
+     * What a new refund begins with. A refund that was lost with its send comes back as a new one when its caller asks again, and by then the
+     * provider may have forgotten the key. So for thirty days after an adoption new ones are looked up first. The shared lock makes an
+     * adoption wait for refunds that are being accepted.
+     */
+    static final String FIRST_ACTION = "IF((SELECT adopted_at > UTC_TIMESTAMP(6) - INTERVAL " + DOUBT.toDays()
+            + " DAY FROM database_identity WHERE id = 1 LOCK IN SHARE MODE), 'reconcile', 'send')";
 
     private final Transactions transactions;
 
@@ -74,7 +81,7 @@ public final class ServerIdentity {
                         DatabaseChecks.serverUuid(sql), () -> "" + sql.fetchValue("SELECT @@hostname"))));
     }
 
-    static boolean isNew(DSLContext sql) {
+    private static boolean isNew(DSLContext sql) {
         return isNew(sql, sql.selectFrom(DATABASE_IDENTITY).fetchOne());
     }
 
@@ -90,26 +97,9 @@ public final class ServerIdentity {
                 : Ending.rollBack(false));
     }
 
-    /**
-     * What a new refund begins with. A refund that was lost with its send comes back as a new one when its caller asks again, and by then the
-     * provider may have forgotten the key. So for thirty days after an adoption new ones are looked up first.
-     *
-     * <p>The row is named by its key and not searched for: only then the INSERT keeps a shared lock on it until COMMIT, and an adoption waits for
-     * whoever is being accepted meanwhile. Before its first adoption MariaDB has no such row, and nothing to wait for.
-     */
-    static Field<String> firstAction() {
-        Field<String> send = DSL.inline(NextAction.SEND.word());
-        return DSL.coalesce(
-                DSL.field(DSL.select(DSL.when(isRecent(), DSL.inline(NextAction.RECONCILE.word()))
-                                .otherwise(send))
-                        .from(DATABASE_IDENTITY)
-                        .where(DATABASE_IDENTITY.ID.eq(ONLY_ROW))),
-                send);
-    }
-
     /** Whether a refund of which we know no send may have been sent all the same. */
-    static Condition isInDoubt() {
-        return DSL.exists(DSL.selectOne().from(DATABASE_IDENTITY).where(isRecent()));
+    static boolean isInDoubt(DSLContext sql) {
+        return sql.fetchExists(DATABASE_IDENTITY, isRecent());
     }
 
     /** Whether commits may have been lost since the provider last said that it does not have this refund. */
@@ -123,7 +113,7 @@ public final class ServerIdentity {
                         .andNotExists(DSL.selectOne()
                                 .from(REFUND_ATTEMPTS)
                                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
-                                .and(REFUND_ATTEMPTS.HEARD.eq(Attempts.NOT_FOUND))
+                                .and(REFUND_ATTEMPTS.HEARD.eq(new ProviderOutcome.NotFound("").word()))
                                 .and(REFUND_ATTEMPTS.CALLED_AT.gt(DATABASE_IDENTITY.ADOPTED_AT))));
     }
 
@@ -209,25 +199,19 @@ public final class ServerIdentity {
     // Claims that were given before must not lead to a send that nobody looked up either.
     private static void settleClaims(DSLContext sql) {
         // One for a send: its call counts as begun, so that it makes none and is looked up.
-        sql.update(REFUND_JOBS.join(REFUND_ATTEMPTS).on(isNewest(ClaimKind.SEND)))
+        sql.update(REFUND_JOBS.join(REFUND_ATTEMPTS).on(isNewestSend()))
                 .set(REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .set(REFUND_JOBS.FIRST_SENT_AT, DSL.coalesce(REFUND_JOBS.FIRST_SENT_AT, DatabaseClock.NOW))
                 .where(REFUND_JOBS.STATE.eq(RefundState.RUNNING.word()))
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
                 .execute();
-        // One that only weighs gives the refund back with the next action that it finds.
-        sql.update(REFUND_JOBS.join(REFUND_ATTEMPTS).on(isNewest(ClaimKind.WEIGH)))
-                .set(REFUND_JOBS.NEXT_ACTION, NextAction.RECONCILE.word())
-                .where(REFUND_JOBS.STATE.eq(RefundState.RUNNING.word()))
-                .and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND.word()))
-                .execute();
     }
 
-    private static Condition isNewest(ClaimKind kind) {
+    private static Condition isNewestSend() {
         return REFUND_ATTEMPTS
                 .JOB_ID
                 .eq(REFUND_JOBS.ID)
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                .and(REFUND_ATTEMPTS.KIND.eq(kind.word()));
+                .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND.word()));
     }
 }

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -18,19 +19,26 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds refunds that nobody seems to care for, open ones and those with evidence that nobody weighed, so that their workflows can be
+ * Finds refunds that nobody seems to care for, open ones and contradicted ones, so that their workflows can be
  * started or woken. Thread-safe.
  */
 public final class Sweeps {
 
     private final Transactions transactions;
+    private final Function<String, @Nullable String> accounts;
     private final AtomicLong lookedAt = new AtomicLong();
     private final AtomicLong lastReview = new AtomicLong();
 
-    /** Over the database of {@code transactions}. */
-    public Sweeps(Transactions transactions) {
+    /** {@code unanswered}: how long it has been due, if an earlier pass woke it in vain and this process could claim it; else zero. */
+    public record Overdue(RefundRequest refund, Duration unanswered) {}
+
+    /** {@code accounts}: as for {@link Claims}. */
+    public Sweeps(Transactions transactions, Function<String, @Nullable String> accounts) {
+        this.accounts = accounts;
         this.transactions = transactions;
     }
 
@@ -43,18 +51,21 @@ public final class Sweeps {
      * @param after how long a refund that is ready may be due before it is overdue; counted from the last pause or resume of
      *     its provider if that is later, so that a long pause is not followed by a storm
      */
-    public List<RefundRequest> overdue(int limit, Duration after) {
+    public List<Overdue> overdue(int limit, Duration after) {
         return mark(sql -> overdueIds(sql, limit, after));
     }
 
-    /**
-     * A page of refunds in any state with evidence that nobody has weighed for longer than {@code after}, marked as swept. It is a
-     * question of its own: whoever asks it must have a workflow that weighs, or it wakes the same refunds for ever.
-     *
-     * @param limit the longest page
-     */
-    public List<RefundRequest> withUnreadEvidence(int limit, Duration after) {
+    /** As {@link #overdue}, for closed refunds that evidence has contradicted for longer than {@code after} and that can be claimed. */
+    public List<Overdue> contradicted(int limit, Duration after) {
         return mark(sql -> unreadIds(sql, limit, after));
+    }
+
+    /** Whether the refund has been due for that long at this moment. */
+    public boolean hasBeenDueFor(RefundKey key, Duration time) {
+        return transactions.read(sql -> sql.fetchExists(
+                REFUND_JOBS,
+                Jobs.is(key),
+                DSL.coalesce(REFUND_JOBS.LEASE_UNTIL, REFUND_JOBS.NEXT_RUN_AT).le(DatabaseClock.in(time.negated()))));
     }
 
     /** The next page of refunds in review; after the last page, the first again. Writes nothing. */
@@ -68,7 +79,7 @@ public final class Sweeps {
                 .limit(limit)
                 .fetch());
         lastReview.set(page.size() < limit ? 0 : page.getLast().getId());
-        return page.stream().map(StoredRefund::request).toList();
+        return page.stream().map(Jobs::request).toList();
     }
 
     /** Notes for whoever counts that an overdue refund had no workflow run and got one. Stores nothing. */
@@ -78,7 +89,7 @@ public final class Sweeps {
 
     /**
      * Matches what was told of a refund before anybody knew whose it was: by our key, or by the provider's id that we know by now. What is
-     * matched waits to be weighed. Answers how many; two instances match each only once. Each call looks at the next part of what is
+     * matched takes effect as a hint. Answers how many; two instances match each only once. Each call looks at the next part of what is
      * nobody's, because of that there is no end where others refund through the same account.
      *
      * @param limit the most
@@ -93,7 +104,7 @@ public final class Sweeps {
                 found.stream().filter(match -> match.isStored(transactions)).count();
     }
 
-    private List<RefundRequest> mark(Function<DSLContext, List<Long>> page) {
+    private List<Overdue> mark(Function<DSLContext, List<Long>> page) {
         return transactions.run(sql -> {
             List<Long> ids = page.apply(sql);
             // Locked by primary key and without waiting: the page itself is read without locks, which would stop
@@ -109,8 +120,20 @@ public final class Sweeps {
                     .where(REFUND_JOBS.ID.in(
                             free.stream().map(RefundJobsRecord::getId).toList()))
                     .execute();
-            return free.stream().map(StoredRefund::request).toList();
+            Instant now = DatabaseClock.read(sql);
+            return free.stream()
+                    .map(row -> new Overdue(Jobs.request(row), unanswered(row, now)))
+                    .toList();
         });
+    }
+
+    private Duration unanswered(RefundJobsRecord row, Instant now) {
+        Instant due = Jobs.dueAt(row);
+        boolean wokenBefore =
+                due != null && row.getSweptAt() != null && row.getSweptAt().isAfter(due);
+        return wokenBefore && row.getProviderAccount().equals(accounts.apply(row.getProvider()))
+                ? Duration.between(due, now)
+                : Duration.ZERO;
     }
 
     // A page of each and not one of all together: the server would read and sort all that is overdue, which is a whole
@@ -154,7 +177,9 @@ public final class Sweeps {
                 .join(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(UNREAD_EVIDENCE.JOB_ID))
                 .where(UNREAD_EVIDENCE.SINCE.le(DatabaseClock.in(after.negated())))
-                .and(isNotToBeVerifiedLater())
+                .and(REFUND_JOBS.CLOSED_AT.isNotNull())
+                .and(DSL.coalesce(REFUND_JOBS.LEASE_UNTIL, REFUND_JOBS.NEXT_RUN_AT)
+                        .le(DatabaseClock.NOW))
                 .and(isUnswept(after))
                 .orderBy(REFUND_JOBS.SWEPT_AT, REFUND_JOBS.ID)
                 .limit(limit)
@@ -165,15 +190,6 @@ public final class Sweeps {
     // is left to it.
     private static Condition isUnswept(Duration after) {
         return REFUND_JOBS.SWEPT_AT.isNull().or(REFUND_JOBS.SWEPT_AT.le(DatabaseClock.in(after.negated())));
-    }
-
-    // Evidence wakes a refund in any state. Only what a look-up did not confirm waits for the next look-up.
-    private static Condition isNotToBeVerifiedLater() {
-        return REFUND_JOBS
-                .STATE
-                .notIn(RefundState.SUCCEEDED.word(), RefundState.FAILED.word())
-                .or(REFUND_JOBS.NEXT_RUN_AT.isNull())
-                .or(REFUND_JOBS.NEXT_RUN_AT.le(DatabaseClock.NOW));
     }
 
     // Each a range of one index. A send that is paused waits for a person, not for a wake-up call; after a resume the

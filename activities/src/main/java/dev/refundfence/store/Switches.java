@@ -7,8 +7,6 @@ import dev.refundfence.schema.tables.records.ProviderSwitchesRecord;
 import dev.refundfence.store.ProviderSwitch.By;
 import dev.refundfence.store.ProviderSwitch.Change;
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Instant;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -60,17 +58,6 @@ public final class Switches {
         }
         apply(sql, row, new Change(true, null), by);
         return Ending.commit(true);
-    }
-
-    /** When sends to that provider were paused or resumed the last time, or else when anything was switched first. */
-    static @Nullable Instant changedAt(DSLContext sql, String provider) {
-        return read(sql, provider).changedAt();
-    }
-
-    /** How long sends to that provider have been paused. */
-    static Duration pausedFor(DSLContext sql, String provider, Instant now) {
-        Instant since = changedAt(sql, provider);
-        return since == null ? Duration.ZERO : DatabaseClock.between(since, now);
     }
 
     // The row is made by whoever switches first; an insert that finds it there changes nothing and its count is not

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
@@ -37,7 +38,8 @@ public final class Transactions {
 
     // After a failure the pool may have closed the connection already, and the driver answers a question about its
     // warnings with a NullPointerException, which would hide what went wrong.
-    private static final Settings SETTINGS = new Settings().withFetchWarnings(false);
+    private static final Settings SETTINGS =
+            new Settings().withFetchWarnings(false).withExecuteLogging(false);
 
     private final DataSource dataSource;
     private final RefundListener listener;
@@ -67,11 +69,20 @@ public final class Transactions {
     }
 
     /** What is told if this transaction is committed, and not otherwise. */
-    private record News(List<RefundNews> noted) {}
+    private record News(List<Consumer<Transactions>> noted) {}
 
     /** Has it told once the transaction of {@code sql} is committed. */
     static void tellOnceCommitted(DSLContext sql, RefundNews news) {
-        ((News) Objects.requireNonNull(sql.data(News.class))).noted().add(news);
+        noted(sql).add(transactions -> transactions.tell(news));
+    }
+
+    /** Runs it once the transaction of {@code sql} is committed. It must not throw. */
+    static void afterCommit(DSLContext sql, Runnable action) {
+        noted(sql).add(transactions -> action.run());
+    }
+
+    private static List<Consumer<Transactions>> noted(DSLContext sql) {
+        return ((News) Objects.requireNonNull(sql.data(News.class))).noted();
     }
 
     /** Tells it now; for outside of transactions. */
@@ -105,7 +116,7 @@ public final class Transactions {
             News news = new News(new ArrayList<>());
             try {
                 T answer = once(news, work);
-                news.noted().forEach(this::tell);
+                news.noted().forEach(action -> action.accept(this));
                 return answer;
             } catch (DataAccessException e) {
                 int code = code(e);

@@ -1,66 +1,132 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
-
 import dev.refundfence.observation.Bounded;
+import dev.refundfence.observation.Observation;
+import dev.refundfence.observation.PlainSql;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one record for each change of state, in the transaction that changes it. */
+/** The one writer of state changes. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the money, the record, the event. */
 final class Transitions {
-
     private static final int REASON_LENGTH = 500;
     private static final int ACTOR_LENGTH = 128;
 
     private Transitions() {}
 
     /**
-     * One change.
+     * One change of state.
      *
-     * @param jobId the row
-     * @param attempt the newest claim
-     * @param from the state before; null for a refund that is stored now
-     * @param cause why
+     * @param actor who makes it
+     * @param reason for people; null if there is nothing to say
+     * @param moved what to book, where the table says so
      */
-    record Change(long jobId, long attempt, @Nullable RefundState from, Cause cause) {}
+    record Change(Cause cause, String actor, @Nullable String reason, Money moved) {}
 
-    /** Records it. {@code actor}: who or what; {@code reason}: words for people, or null. */
-    static void add(DSLContext sql, Change change, String actor, @Nullable String reason) {
-        RefundState from = change.from();
-        sql.insertInto(REFUND_TRANSITIONS)
-                .set(REFUND_TRANSITIONS.JOB_ID, change.jobId())
-                .set(REFUND_TRANSITIONS.ATTEMPT, change.attempt())
-                .set(REFUND_TRANSITIONS.FROM_STATE, from == null ? null : from.word())
-                .set(
-                        REFUND_TRANSITIONS.TO_STATE,
-                        RefundTransitions.next(from, change.cause()).word())
-                .set(REFUND_TRANSITIONS.CAUSE, change.cause().word())
-                .set(REFUND_TRANSITIONS.ACTOR, Bounded.text(actor, ACTOR_LENGTH))
-                .set(REFUND_TRANSITIONS.REASON, Bounded.orNull(reason, REASON_LENGTH))
-                .set(REFUND_TRANSITIONS.AT, DatabaseClock.NOW)
-                .execute();
+    /** Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and {@link Balances.NotReservedException}. */
+    static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
+        RefundTransitions.Row transition = RefundTransitions.of(null, cause);
+        enter(row, transition.to(), row.getCreatedAt());
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
+        row.setId(PlainSql.insert(sql, text, values.toArray()));
+        effects(
+                sql,
+                row,
+                transition,
+                new Change(cause, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row)));
     }
 
-    /** Whether that change was recorded. An attempt leaves the same state by the same cause at most once. */
-    static boolean isRecorded(DSLContext sql, Seen seen, Cause cause) {
-        return sql.fetchExists(
-                REFUND_TRANSITIONS,
-                REFUND_TRANSITIONS
-                        .JOB_ID
-                        .eq(seen.jobId())
-                        .and(REFUND_TRANSITIONS.ATTEMPT.eq(seen.attempt().number()))
-                        .and(REFUND_TRANSITIONS.FROM_STATE.eq(seen.state().word()))
-                        .and(REFUND_TRANSITIONS.CAUSE.eq(cause.word())));
+    /** For the amount that was ordered. */
+    static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
+        apply(refund, new Change(cause, actor, reason, Jobs.amount(refund.row)));
     }
 
-    /** Whether acceptance refused that refund: then nothing of it was ever promised, claimed for a send, or sent. */
-    static boolean wasRefused(DSLContext sql, long jobId) {
-        return sql.fetchExists(
-                REFUND_TRANSITIONS,
-                REFUND_TRANSITIONS.JOB_ID.eq(jobId).and(REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word())));
+    /** Also writes the other columns that the caller has set. */
+    static void apply(LockedRefund refund, Change change) {
+        RefundTransitions.Row transition = RefundTransitions.of(refund.state(), change.cause());
+        if (transition.to() != RefundState.RUNNING) {
+            refund.endClaim(change.cause().word());
+        }
+        enter(refund.row, transition.to(), refund.now());
+        Evidence.leaveUnread(refund, notJudged(refund.history(), transition));
+        refund.update();
+        effects(refund.sql, refund.row, transition, change);
+    }
+
+    private static Collection<Observation> notJudged(RefundHistory history, RefundTransitions.Row transition) {
+        if (transition.from() == RefundState.FAILED) {
+            // A hint of a bounce agreed with the failure, so it did not stop this resolution.
+            return history.observations().stream()
+                    .filter(heard -> !heard.verified() || history.unread().containsKey(heard))
+                    .toList();
+        }
+        if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
+            return history.unread().keySet();
+        }
+        // A holder has judged everything. But the answer on which it closes may be older than a hint against it.
+        return transition.to().isClosed()
+                ? history.observations().stream()
+                        .filter(heard -> !heard.verified())
+                        .toList()
+                : List.of();
+    }
+
+    private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
+        row.setState(state.word());
+        if (state == RefundState.MANUAL_REVIEW) {
+            row.setNextRunAt(null);
+        } else {
+            row.setReviewReason(null);
+        }
+        if (state.isClosed()) {
+            row.setNextRunAt(null);
+            row.setNotBefore(null);
+            row.setPendingReason(null);
+            // A returned refund keeps the time of its success.
+            row.setClosedAt(state == RefundState.RETURNED ? row.getClosedAt() : now);
+        }
+    }
+
+    private static void effects(DSLContext sql, RefundJobsRecord row, RefundTransitions.Row transition, Change change) {
+        Money moved = null;
+        switch (transition.money()) {
+            case NONE -> {}
+            case RESERVE -> Balances.reserve(sql, row);
+            case BOOK -> moved = Balances.book(sql, row, change.moved(), row.getAmountMinor());
+            case BOOK_UNRESERVED -> moved = Balances.book(sql, row, change.moved(), 0);
+            case RELEASE -> Balances.release(sql, row);
+            case REOPEN -> moved = Balances.reopen(sql, row);
+        }
+        RefundState from = transition.from();
+        PlainSql.execute(
+                sql,
+                "INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, actor, reason,"
+                        + " at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                row.getId(),
+                row.getAttempt(),
+                from == null ? null : from.word(),
+                row.getState(),
+                change.cause().word(),
+                Bounded.text(change.actor(), ACTOR_LENGTH),
+                Bounded.orNull(change.reason(), REASON_LENGTH),
+                row.getUpdatedAt());
+        if (transition.event() != null) {
+            RefundEvent.publish(sql, transition.event(), row, moved);
+            if (from != null) {
+                Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
+                Transactions.tellOnceCommitted(
+                        sql, new RefundNews.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
+            }
+        }
     }
 }

@@ -1,4 +1,4 @@
-/** The only writer of refund state: every transition is one guarded statement with a sealed result. */
+/** The only writer of refund state: every change is made under the row's lock and fenced. */
 @NullMarked
 package dev.refundfence.store;
 

@@ -24,6 +24,7 @@ final class FakeProvider implements ProviderGateway {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<CallOrder, ProviderReply>> script = new ConcurrentLinkedQueue<>();
+    private volatile ProviderContract contract = StoreFixture.CONTRACT;
     private volatile Function<CallOrder, String> words = order -> "refund " + order.providerKey();
 
     /** What arrived, in order: "send" or "lookup", and the provider key. */
@@ -56,6 +57,10 @@ final class FakeProvider implements ProviderGateway {
         };
     }
 
+    void cannotLookUp() {
+        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
+    }
+
     Providers alone() {
         return new Providers(Map.of(StoreFixture.LEDGER, this));
     }
@@ -76,7 +81,7 @@ final class FakeProvider implements ProviderGateway {
 
     @Override
     public ProviderContract contract() {
-        return StoreFixture.CONTRACT;
+        return contract;
     }
 
     @Override

@@ -1,20 +1,18 @@
 package dev.refundfence.activity;
 
+import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.refund.CallReport.Ended;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.Receipt.Heard;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.workflow.contract.RefundActivities.DecideResult;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,9 +44,7 @@ class KeyLifeTest {
         long job = toBeSentAgain();
         store.rows.goesBy(job, "1 DAY");
         Fence late = claimed(job, NextAction.SEND);
-        Ended notSent = worker.send(late);
-        assertThat(notSent.outcome()).isEqualTo(new Unknown("key_too_old"));
-        worker.conclude(late, notSent);
+        assertThat(worker.sendAndWrite(late).refund().reason()).isEqualTo("outcome unknown: key_too_old");
         isReviewedAfterItsLookUps(job);
     }
 
@@ -58,12 +54,12 @@ class KeyLifeTest {
         store.rows.pauseSends("maintenance");
         try {
             store.rows.goesBy(job, "1 DAY");
-            assertThat(worker.claim(job, UUID.randomUUID())).isInstanceOf(ClaimAnswer.Paused.class);
+            assertThat(store.claim(job).result()).isEqualTo(PAUSED);
         } finally {
             store.rows.resumeSends();
         }
         Fence late = claimed(job, NextAction.SEND);
-        worker.conclude(late, worker.send(late));
+        worker.sendAndWrite(late);
         isReviewedAfterItsLookUps(job);
     }
 
@@ -72,7 +68,7 @@ class KeyLifeTest {
         long job = toBeSentAgain();
         store.rows.goesBy(job, "1 HOUR");
         Fence again = claimed(job, NextAction.SEND);
-        worker.conclude(again, worker.send(again));
+        worker.sendAndWrite(again);
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
         assertThat(sends()).isEqualTo(2);
     }
@@ -81,32 +77,28 @@ class KeyLifeTest {
     private long toBeSentAgain() {
         Fence first = store.held();
         provider.losesNextReply();
-        worker.conclude(first, worker.send(first));
-        assertThat(notFound(first.jobId())).isInstanceOf(Decision.Reschedule.class);
-        Decision decided = notFound(first.jobId());
-        assertThat(((Decision.Reschedule) decided).next()).isEqualTo(NextAction.SEND);
+        worker.sendAndWrite(first);
+        assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.RECONCILE);
+        assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.SEND);
         return first.jobId();
     }
 
-    private Decision notFound(long job) {
+    private RefundStatus notFound(long job) {
         store.rows.goesBy(job, "1 MINUTE");
         Fence lookUp = claimed(job, NextAction.RECONCILE);
         provider.answersNext(order -> new ProviderReply(new NotFound("by_key"), new Heard("404", null, "{}")));
-        DecideResult decided = worker.decide(lookUp, worker.lookUp(lookUp));
-        worker.write(lookUp, decided);
-        return decided.decision();
+        return worker.lookUpAndWrite(lookUp).refund();
     }
 
     private Fence claimed(long job, NextAction action) {
         store.rows.isDue(job);
-        ClaimAnswer.Claimed claimed = (ClaimAnswer.Claimed) worker.claim(job, UUID.randomUUID());
-        assertThat(claimed.action()).isEqualTo(action);
+        ClaimAnswer claimed = store.claim(job);
+        assertThat(claimed.refund().nextAction()).isEqualTo(action);
         return claimed.fence();
     }
 
     private void isReviewedAfterItsLookUps(long job) {
-        Decision decided = notFound(job);
-        assertThat(decided).isInstanceOf(Decision.Review.class);
+        assertThat(notFound(job).state()).isEqualTo(RefundState.MANUAL_REVIEW);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.NO_RESEND_GUARANTEE.word());
         assertThat(sends()).isEqualTo(1);
         assertThat(provider.movements(store.rows.job(job).getProviderKey())).isEqualTo(1);

@@ -15,7 +15,6 @@ import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RegisterResult;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestActivityEnvironment;
@@ -43,7 +42,7 @@ class OrderServiceStepsTest {
                         .build())
                 .build());
         temporal.registerActivitiesImplementations(
-                new Worker(store.pool, new FakeProvider()).activities(),
+                new Worker(store.pool, new FakeProvider()).activities,
                 new PaymentActivityImpl(
                         new OrderVerifier(Map.of(), true),
                         new Registrations(
@@ -103,9 +102,9 @@ class OrderServiceStepsTest {
         AcceptAnswer answer = steps.accept(RefundOrder.stored("shop", "known-1"));
 
         assertThat(answer).isInstanceOfSatisfying(AcceptAnswer.AlreadyAccepted.class, stored -> {
-            assertThat(stored.refund().status().state()).isEqualTo(RefundState.READY);
-            assertThat(RefundOrders.of(stored.refund().request()))
-                    .isEqualTo(new RefundOrder("shop", "known-1", "known", 600, "EUR", null, 1, Map.of()));
+            assertThat(stored.refund().state()).isEqualTo(RefundState.READY);
+            assertThat(stored.refund().paymentId()).isEqualTo("known");
+            assertThat(stored.refund().amount()).hasToString("6.00 EUR");
         });
     }
 

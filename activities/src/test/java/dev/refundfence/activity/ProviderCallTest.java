@@ -2,9 +2,8 @@ package dev.refundfence.activity;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.refund.CallReport;
-import dev.refundfence.refund.CallReport.Ended;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
@@ -14,15 +13,17 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.store.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
+import dev.refundfence.store.Orphan;
 import dev.refundfence.store.PausePoint;
 import dev.refundfence.store.Paused;
 import dev.refundfence.store.RefundNews;
+import dev.refundfence.store.Reviews;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.workflow.contract.RefundActivities.DecideResult;
+import dev.refundfence.store.Switches;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -57,16 +58,11 @@ class ProviderCallTest {
         store.close();
     }
 
-    private static CallReport ended(ProviderOutcome outcome) {
-        return new Ended(outcome, null);
-    }
-
     @Test
     void send_is_made_once_and_its_reply_is_stored_before_it_is_reported() {
         Fence fence = store.held();
-        Ended report = worker.send(fence);
-        assertThat(report.outcome()).isInstanceOf(Succeeded.class);
-        assertThat(report.unstored()).isNull();
+        ProviderOutcome report = worker.send(fence);
+        assertThat(report).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
         assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
     }
@@ -83,41 +79,53 @@ class ProviderCallTest {
     }
 
     @Test
+    void reply_for_a_refund_that_the_database_has_lost_is_kept_as_an_orphan() {
+        Fence fence = store.held();
+        provider.answersNext(order -> {
+            store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
+            return provider.carryOut(order);
+        });
+        ProviderOutcome heard = worker.send(fence);
+        assertThat(new Reviews(store.transactions).orphans(0, 10))
+                .extracting(Orphan::providerRefundId)
+                .containsExactly(heard.namedRefundId());
+    }
+
+    @Test
     void silence_leaves_no_observation_only_the_attempts_word() {
         Fence fence = store.held();
         provider.losesNextReply();
-        assertThat(worker.send(fence).outcome()).isEqualTo(new Unknown("cut_after_succeeded"));
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
         assertThat(store.rows.observations(fence.jobId())).isEmpty();
         assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("unknown");
     }
 
     @Test
-    void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_reports_unknown() {
+    void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
         assertThat(sendAfterStalling(ProviderContract.SLACK.plusNanos(1)))
-                .isEqualTo(ended(new Unknown("stalled_before_call")));
+                .isEqualTo(new ProviderOutcome.NotSent("stalled_before_call"));
         assertThat(provider.requests()).isEmpty();
     }
 
     @Test
     void stall_of_just_the_slack_sends() {
-        assertThat(((Ended) sendAfterStalling(ProviderContract.SLACK)).outcome())
-                .isInstanceOf(Succeeded.class);
+        assertThat(sendAfterStalling(ProviderContract.SLACK)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
     void time_that_begin_call_itself_takes_counts_as_a_stall() {
         Fence fence = store.held();
-        try (Paused<CallReport> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.make(fence, NextAction.SEND))) {
+        try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.SLACK.plusNanos(1));
-            assertThat(slow.goOn()).isEqualTo(ended(new Unknown("stalled_before_call")));
+            assertThat(slow.goOn()).isEqualTo(new ProviderOutcome.NotSent("stalled_before_call"));
         }
         assertThat(provider.requests()).isEmpty();
     }
 
-    private CallReport sendAfterStalling(Duration stall) {
+    private ProviderOutcome sendAfterStalling(Duration stall) {
         Fence fence = store.held();
-        try (Paused<CallReport> begun = Paused.at(PausePoint.CALL_BEGUN, () -> worker.make(fence, NextAction.SEND))) {
+        try (Paused<ProviderOutcome> begun = Paused.at(PausePoint.CALL_BEGUN, () -> worker.send(fence))) {
             worker.stalls(stall);
             return begun.goOn();
         }
@@ -127,7 +135,8 @@ class ProviderCallTest {
     void begin_call_whose_commit_is_uncertain_makes_no_call() {
         Fence fence = store.held();
         line.loseNextAnswerTo("commit");
-        assertThat(worker.send(fence)).isEqualTo(ended(new Unknown("begin_commit_unknown")));
+        assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNotNull();
     }
@@ -135,12 +144,12 @@ class ProviderCallTest {
     @Test
     void copy_of_the_same_execution_does_not_call() {
         Fence fence = store.held();
-        try (Paused<Ended> first = Paused.at(PausePoint.CALL_LEAVING, () -> worker.send(fence))) {
-            assertThat(worker.send(fence)).isEqualTo(ended(new Unknown("already_begun")));
+        try (Paused<ProviderOutcome> first = Paused.at(PausePoint.CALL_LEAVING, () -> worker.send(fence))) {
+            assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
             assertThat(provider.requests()).isEmpty();
             first.goOn();
         }
-        assertThat(worker.send(fence)).isEqualTo(ended(new Unknown("already_begun")));
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
         assertThat(provider.requests()).hasSize(1);
     }
 
@@ -148,7 +157,7 @@ class ProviderCallTest {
     void request_that_cannot_be_rendered_begins_nothing() {
         Fence fence = store.held();
         provider.cannotRender();
-        assertThat(worker.send(fence)).isEqualTo(ended(new NotSent("request_cannot_be_rendered")));
+        assertThat(worker.send(fence)).isEqualTo(new NotSent("request_cannot_be_rendered"));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
@@ -157,9 +166,9 @@ class ProviderCallTest {
     @Test
     void late_reply_of_a_superseded_holder_is_kept() {
         Fence old = store.held();
-        try (Paused<Ended> late = Paused.at(PausePoint.REPLY_HEARD, () -> worker.send(old))) {
+        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.REPLY_HEARD, () -> worker.send(old))) {
             store.takenOver(old);
-            assertThat(late.goOn().unstored()).isNull();
+            late.goOn();
         }
         assertThat(store.rows.observations(old.jobId())).containsExactly("send 1 succeeded");
         assertThat(store.rows.unread(old.jobId())).hasSize(1);
@@ -167,23 +176,23 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("refusals")
-    void call_that_may_not_begin_sends_nothing_and_reports(Function<Worker, Fence> arranged, CallReport report) {
-        Fence fence = arranged.apply(worker);
-        assertThat(worker.make(fence, NextAction.SEND)).isEqualTo(report);
+    void call_that_may_not_begin_sends_nothing_and_reports(Supplier<Fence> arranged, ProviderOutcome report) {
+        Fence fence = arranged.get();
+        assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();
     }
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                refusal("superseded", worker -> superseded(), new CallReport.Superseded()),
-                refusal("already begun", worker -> store.sending(), ended(new Unknown("already_begun"))),
-                refusal("key too old", ProviderCallTest::withAnOldKey, ended(new Unknown("key_too_old"))),
-                refusal("paused", worker -> paused(), ended(new NotSent("credentials_refused"))),
-                refusal("disputed", worker -> disputed(), ended(new NotSent("disputed"))),
-                refusal("lease too short", worker -> nearlyOver(), ended(new NotSent("lease_too_short"))));
+                refusal("superseded", () -> superseded(), null),
+                refusal("already begun", () -> store.sending(), new Unknown("already_begun")),
+                refusal("key too old", ProviderCallTest::withAnOldKey, new NotSent("key_too_old")),
+                refusal("paused", () -> paused(), new NotSent("credentials_refused")),
+                refusal("disputed", () -> disputed(), new NotSent("disputed")),
+                refusal("lease too short", () -> nearlyOver(), new NotSent("lease_too_short")));
     }
 
-    private static Arguments refusal(String name, Function<Worker, Fence> arranged, CallReport report) {
+    private static Arguments refusal(String name, Supplier<Fence> arranged, ProviderOutcome report) {
         return Arguments.of(Named.of(name, arranged), report);
     }
 
@@ -193,12 +202,9 @@ class ProviderCallTest {
         return old;
     }
 
-    private static Fence withAnOldKey(Worker worker) {
+    private static Fence withAnOldKey() {
         Fence first = store.sending();
-        worker.write(
-                first,
-                new DecideResult(
-                        new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")), List.of()));
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
         store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
         return store.claimed(first.jobId());
     }
@@ -226,10 +232,21 @@ class ProviderCallTest {
         Fence fence = store.held();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
 
-        worker.conclude(fence, worker.send(fence));
+        worker.sendAndWrite(fence);
 
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo("request_altered");
+    }
+
+    @Test
+    void refused_credentials_pause_the_providers_sends_and_nothing_else_does() {
+        Switches switches = new Switches(store.transactions);
+        provider.answersNext(order -> FakeProvider.silence(new NotSent("rate_limited")));
+        worker.send(store.held());
+        assertThat(switches.of(StoreFixture.LEDGER).sendsPaused()).isFalse();
+        provider.answersNext(order -> FakeProvider.silence(new NotSent(NotSent.CREDENTIALS_REFUSED)));
+        worker.send(store.held());
+        assertThat(switches.of(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
     }
 }

@@ -4,12 +4,12 @@ import java.util.Locale;
 
 /** How an exchange with the provider ended, for the worker that made it. */
 public enum Answer {
-    /** No exchange was made: the claim only weighs evidence. */
+    /** Nothing was heard yet. */
     NONE,
     /** Surely never reached the provider, as far as this execution knows. */
     NOT_SENT,
-    /** Begin-call refused: an open send's key may be forgotten by now. */
-    KEY_TOO_OLD,
+    /** Turned away unprocessed, with a Retry-After. */
+    THROTTLED,
     UNKNOWN,
     SUCCEEDED,
     /** Succeeded under a second id: the provider executed again what had failed under the first. */
@@ -22,8 +22,12 @@ public enum Answer {
     static final Answer[] ALL = values();
 
     /** Whether the provider said it, so that it is an observation. */
-    boolean isHeard() {
+    public boolean isHeard() {
         return compareTo(UNKNOWN) > 0;
+    }
+
+    boolean isUnsent() {
+        return this == NOT_SENT || this == THROTTLED;
     }
 
     String word() {

@@ -13,11 +13,13 @@ enum Breach {
     CLOSED_WRONG("I4", "the refund is closed as not moved, and the provider moved the money"),
     CONTRADICTED("I4", "the refund is closed against a proof that was stored and read, and no alert says so"),
     BOUNCE_FORGOTTEN("I4", "the money came back and that was told, and nobody will look"),
-    REOPENED("I3", "a closed refund was moved by somebody who had lost it"),
+    REOPENED("I3", "a closed refund was opened again"),
     UNRESERVED("I1", "the reservation was let go while the money may still move"),
-    EVIDENCE_LOST("I5", "something that the provider said is in no observation, or twice, or was never weighed"),
+    EVIDENCE_LOST("I5", "something that the provider said is in no observation, or twice"),
     TWO_HOLDERS("I2", "one attempt has two holders"),
     RESENT_WITHOUT_PROMISE("I6", "a send began while another was open, and neither contract nor key age allowed it"),
+    SENT_WHEN_CLOSED("I3", "a send began for a closed refund"),
+    SENT_OVER_PROOF("I6", "a send began although the proof of success was stored"),
     NO_LOOK_UP_FIRST("I6", "the first call after a takeover was a send"),
     NOT_SENT_OVER_CALL("I6", "\"not sent\" was committed although the call had begun"),
     CALLED_TWICE("I7", "one claim began two calls"),
@@ -29,6 +31,9 @@ enum Breach {
     UNPROVEN_CLAIM("promise", "a call was asked for under a claim that its worker had not seen in the row"),
     HASTY("promise", "a look-up was taken for an absence while the refund was only not visible yet"),
     FUTILE("promise", "a send was planned that its begin-call can only refuse"),
+    CALL_TOO_EARLY("promise", "a call began before the provider's Retry-After had passed"),
+    RETRY_AFTER_FORGOTTEN("promise", "a Retry-After still runs, and the next hint would cause a call at once"),
+    CALL_TOO_LATE("promise", "a call began long after the budget had counted it"),
     CALL_OVERTAKEN("promise", "a call began whose holder could be replaced at that very moment");
 
     static final Breach[] ALL = values();

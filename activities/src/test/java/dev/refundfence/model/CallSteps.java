@@ -2,6 +2,8 @@ package dev.refundfence.model;
 
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.model.Provider.Verdict;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** Begin-call, the exchange with the provider, and what is heard of it. */
 final class CallSteps {
@@ -15,20 +17,14 @@ final class CallSteps {
         switch (world.workers[i].phase) {
             case HOLDING -> hold(world, i, choices);
             case CALLING -> call(world, i, choices);
-            case IDLE, UNCERTAIN, HEARD, TO_DECIDE, TO_WRITE, TO_BOOK -> {}
+            case IDLE, UNCERTAIN, HEARD, TO_WRITE, TO_LOCK, TO_BOOK -> {}
         }
     }
 
     private void hold(World world, int i, Choices<World> choices) {
-        if (world.workers[i].kind == Kind.WEIGH) {
-            choices.step(
-                    () -> choices.name(i) + " has nothing to ask and reads the evidence",
-                    next -> next.workers[i].decidesOn(Answer.NONE));
-            return;
-        }
-        String verdict = verdict(world, world.workers[i]);
-        choices.step(() -> choices.name(i) + " asks to begin its call: " + verdict, next -> begin(next, i));
-        if ("Begun".equals(verdict)) {
+        Reason refusal = refusal(world, world.workers[i]);
+        choices.step(() -> choices.name(i) + " asks to begin its call: " + word(refusal), next -> begin(next, i));
+        if (refusal == null) {
             choices.fault(
                     Fault.LOST_COMMIT,
                     () -> choices.name(i) + " begins its call, the COMMIT's answer is lost, and it calls nobody",
@@ -39,32 +35,47 @@ final class CallSteps {
         }
     }
 
-    /** The checks in the order of the protocol. */
-    private String verdict(World world, Worker worker) {
-        if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !Fences.hold(setting, world, worker)) {
-            return "Superseded";
+    /** The checks in the order of {@code Calls}; null if the call may begin. */
+    private @Nullable Reason refusal(World world, Worker worker) {
+        if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !world.fenceHolds(setting, worker)) {
+            return Reason.SUPERSEDED;
         }
         if (setting.keeps(Guard.BEGIN_ONCE) && world.rows[worker.attempt].called) {
-            return "AlreadyBegun";
+            return Reason.ALREADY_BEGUN;
         }
         boolean send = worker.kind == Kind.SEND;
-        if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
-            return "KeyTooOld";
+        if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0 && !world.job.state.isClosed()) {
+            return Reason.UNREAD_EVIDENCE;
         }
-        return setting.keeps(Guard.LEASE_COVERS_CALL) && world.job.leaseOver ? "LeaseTooShort" : "Begun";
+        if (!send && setting.keeps(Guard.NO_CALL_OVER_PROOF) && EvidenceRule.hasUnreadProof(world)) {
+            return Reason.UNREAD_EVIDENCE;
+        }
+        if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
+            return Reason.KEY_TOO_OLD;
+        }
+        if (setting.keeps(Guard.LEASE_COVERS_CALL) && world.job.leaseOver) {
+            return Reason.LEASE_TOO_SHORT;
+        }
+        return setting.keeps(Guard.CALL_SOON_AFTER_CLAIM) && world.job.claimOld ? Reason.CLAIM_TOO_OLD : null;
+    }
+
+    private static String word(@Nullable Reason refusal) {
+        return refusal == null ? "begun" : refusal.word();
     }
 
     /** The transaction, and what its worker makes of the answer. */
     void begin(World world, int i) {
         Worker worker = world.workers[i];
-        String verdict = verdict(world, worker);
-        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> verdict);
-        switch (verdict) {
-            case "Superseded" -> worker.forget();
-            case "AlreadyBegun" -> worker.decidesOn(Answer.UNKNOWN);
-            case "KeyTooOld" -> worker.decidesOn(Answer.KEY_TOO_OLD);
-            case "LeaseTooShort" -> worker.decidesOn(Answer.NOT_SENT);
-            default -> begun(world, worker, world.rows[worker.attempt]);
+        Row row = world.rows[worker.attempt];
+        Reason refusal = refusal(world, worker);
+        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> word(refusal));
+        if (refusal == null) {
+            begun(world, worker, row);
+        } else if (refusal == Reason.SUPERSEDED) {
+            worker.forget();
+        } else {
+            row.needsLookUp = refusal == Reason.UNREAD_EVIDENCE || refusal == Reason.KEY_TOO_OLD;
+            worker.goesToWrite();
         }
     }
 
@@ -88,6 +99,18 @@ final class CallSteps {
         if (world.job.leaseOver && world.isNewestHolder(worker)) {
             world.breaches(Breach.CALL_OVERTAKEN);
         }
+        if (send && world.job.state.isClosed()) {
+            world.breaches(Breach.SENT_WHEN_CLOSED);
+        }
+        if (send && Evidence.stored(world).provesPaid()) {
+            world.breaches(Breach.SENT_OVER_PROOF);
+        }
+        if (world.job.retryAfter) {
+            world.breaches(Breach.CALL_TOO_EARLY);
+        }
+        if (world.job.claimOld) {
+            world.breaches(Breach.CALL_TOO_LATE);
+        }
         row.called = true;
         row.landed = !send && world.job.flightOver;
         if (send) {
@@ -98,12 +121,18 @@ final class CallSteps {
 
     /** The claim before never ended: it was taken over. */
     private static boolean isTakeover(World world, int attempt) {
-        return attempt > 1 && world.rows[attempt - 1].ended == Resolve.NOTHING;
+        return attempt > 1 && !world.rows[attempt - 1].ended;
     }
 
     /** One exchange at most. The lease may have passed meanwhile: nothing stops a request, and that is the point. */
     private void call(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
+        if (worker.kind != Kind.SEND && setting.contract() == Contract.NO_LOOK_UP) {
+            choices.step(
+                    () -> choices.name(i) + " has no way to ask the provider",
+                    next -> next.workers[i].hears(Answer.UNKNOWN));
+            return;
+        }
         if (worker.stalled) {
             choices.step(
                     () -> choices.name(i) + " sees that too much time has passed since begin-call, and sends nothing",
@@ -118,6 +147,10 @@ final class CallSteps {
                     Fault.UNREACHABLE,
                     () -> choices.name(i) + " cannot connect: not sent",
                     next -> next.workers[i].hears(Answer.NOT_SENT));
+            choices.fault(
+                    Fault.THROTTLE,
+                    () -> choices.name(i) + " is turned away with a Retry-After",
+                    next -> next.workers[i].hears(Answer.THROTTLED));
         }
     }
 

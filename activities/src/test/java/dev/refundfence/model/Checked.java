@@ -1,9 +1,10 @@
 package dev.refundfence.model;
 
+import java.util.EnumSet;
 import java.util.List;
 
 /**
- * One configuration, searched for safety and then asked for progress.
+ * One configuration, searched for safety and promises, and then asked for progress.
  *
  * @param setting what was searched
  * @param found what safety says
@@ -15,7 +16,8 @@ record Checked(Setting setting, Found found, List<String> stuck) {
     private static final int STRIDE = Integer.getInteger("model.progress.stride", 16);
 
     static Checked of(Setting setting) {
-        Search<World> search = new Search<>(new RefundModel(setting), setting.faults(), Breach.SAFETY, BOUND);
+        Search<World> search =
+                new Search<>(new RefundModel(setting), setting.faults(), EnumSet.allOf(Breach.class), BOUND);
         Found found = search.run();
         int stride = setting.faults().size() < 2 ? 1 : STRIDE;
         int stuck = Progress.of(setting).firstStuck(search.table(), stride);

@@ -1,5 +1,6 @@
 package dev.refundfence.model;
 
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundState;
 
 /** Claim and takeover: one short transaction, and what becomes of it when its COMMIT is not answered. */
@@ -14,18 +15,13 @@ final class ClaimSteps {
         switch (world.workers[i].phase) {
             case IDLE -> askNew(world, i, choices);
             case UNCERTAIN -> askAgain(i, choices);
-            case HOLDING, CALLING, HEARD, TO_DECIDE, TO_WRITE, TO_BOOK -> {}
+            case HOLDING, CALLING, HEARD, TO_WRITE, TO_LOCK, TO_BOOK -> {}
         }
     }
 
     private void askNew(World world, int i, Choices<World> choices) {
-        if (!isClaimable(world)) {
-            return;
-        }
-        askFor(kindOfNext(world), world, i, choices);
-        // Unread evidence makes a refund due for reading, though its call may have to wait for weeks.
-        if (world.job.state == RefundState.READY && world.unread != 0) {
-            askFor(Kind.WEIGH, world, i, choices);
+        if (world.run == SweepSteps.Run.AWAKE && world.job.isClaimable() && hasRoom(world)) {
+            askFor(kindOfNext(world), world, i, choices);
         }
     }
 
@@ -33,20 +29,19 @@ final class ClaimSteps {
     private void askFor(Kind kind, World world, int i, Choices<World> choices) {
         int id = world.freshClaimId();
         int attempt = world.job.attempt + 1;
-        choices.step(() -> choices.name(i) + claims(world, attempt, kind), next -> claim(next, i, id, kind));
+        choices.step(() -> choices.name(i) + claims(world, attempt, kind), next -> claim(next, i, id));
         choices.fault(
                 Fault.LOST_COMMIT,
                 () -> choices.name(i) + claims(world, attempt, kind) + ", and the COMMIT's answer is lost",
                 next -> {
-                    claim(next, i, id, kind);
+                    claim(next, i, id);
                     next.workers[i].phase = Worker.Phase.UNCERTAIN;
                 });
         choices.fault(
                 Fault.LOST_COMMIT,
                 () -> choices.name(i) + " asks for attempt " + attempt + ", and its connection dies before the COMMIT",
                 next -> {
-                    holds(next, i, id, kind);
-                    next.workers[i].attempt = attempt;
+                    next.workers[i].holds(attempt, id, kind);
                     next.workers[i].phase = Worker.Phase.UNCERTAIN;
                 });
     }
@@ -64,57 +59,27 @@ final class ClaimSteps {
     /** The row tells the truth by the claim id; the number alone could be another machine's. */
     private void repeat(World world, int i) {
         Worker worker = world.workers[i];
-        if (world.isNewestHolder(worker)) {
-            ask(world, i, new Operation.Claim(worker.claimId, worker.kind));
-            worker.phase = Worker.Phase.HOLDING;
-        } else if (!setting.keeps(Guard.CLAIM_ID_ON_REPEAT)
+        if (!setting.keeps(Guard.CLAIM_ID_ON_REPEAT)
+                && world.job.claimId != worker.claimId
                 && world.job.state == RefundState.RUNNING
                 && world.job.attempt == worker.attempt) {
             worker.holds(worker.attempt, world.job.claimId, world.rows[worker.attempt].kind);
             world.breaches(Breach.TWO_HOLDERS);
-        } else if (Doors.hadItsTurn(world, worker.claimId) || !isClaimable(world)) {
-            // The bound is the search's and not the database's.
-            if (world.job.attempt < setting.claims()) {
-                ask(world, i, new Operation.Claim(worker.claimId, worker.kind));
-            }
+        } else if (isGiven(world, worker.claimId) && !hasRoom(world)) {
             worker.forget();
         } else {
-            claim(world, i, worker.claimId, kindOfNext(world));
+            claim(world, i, worker.claimId);
         }
     }
 
     /** The bound on claims keeps the search finite. Pauses and the gate only make a claim wait, so they are left out. */
-    private boolean isClaimable(World world) {
-        Job job = world.job;
-        if (job.attempt >= setting.claims()) {
-            return false;
-        }
-        return switch (job.state) {
-            case READY -> true;
-            case RUNNING -> job.leaseOver;
-            case SUCCEEDED, FAILED -> hintAgainst(world) != 0 && !isVerifyUnderWay(world);
-            case MANUAL_REVIEW, RETURNED, CANCELLED -> false;
-        };
+    private boolean hasRoom(World world) {
+        return world.job.attempt < setting.claims();
     }
 
-    /** One look-up of this sort at a time. */
-    static boolean isVerifyUnderWay(World world) {
-        Row newest = world.rows[world.job.attempt];
-        return newest.kind == Kind.VERIFY && newest.ended == Resolve.NOTHING && !world.job.leaseOver;
-    }
-
-    /** The unread hint that speaks against how a refund was closed; 0 if there is none. */
-    static int hintAgainst(World world) {
-        return world.unread & against(world.job.state);
-    }
-
-    /** The hint that would speak against a refund in that state. */
-    static int against(RefundState state) {
-        return switch (state) {
-            case SUCCEEDED -> Event.FAILURE_HINT.bit();
-            case FAILED -> Event.SUCCESS_HINT.bit();
-            case READY, RUNNING, MANUAL_REVIEW, RETURNED, CANCELLED -> 0;
-        };
+    /** Whether asking with this id makes a new attempt. */
+    static boolean isGiven(World world, int id) {
+        return !world.wasGiven(id) && world.job.isClaimable();
     }
 
     /** Whoever takes over does not know what the one before has begun, so it asks first. */
@@ -122,47 +87,58 @@ final class ClaimSteps {
         return switch (world.job.state) {
             case READY -> world.job.next;
             case RUNNING -> setting.keeps(Guard.RECONCILE_FIRST) ? Kind.RECONCILE : world.job.next;
-            case SUCCEEDED, FAILED, MANUAL_REVIEW, RETURNED, CANCELLED -> Kind.VERIFY;
+            case SUCCEEDED, FAILED, MANUAL_REVIEW, RETURNED, CANCELLED ->
+                setting.keeps(Guard.CLOSED_IS_LOOKED_UP) ? Kind.VERIFY : world.job.next;
         };
     }
 
-    /** Time may pass before: it is due for its call, or it is not and its evidence is read. */
-    private static void claim(World world, int i, int id, Kind kind) {
-        if (world.job.state != RefundState.RUNNING) {
-            Doors.pass(world, kind == Kind.WEIGH);
+    /** The transaction under the row's lock. The same id gets the same fence while it holds the refund. */
+    void claim(World world, int i, int id) {
+        if (isGiven(world, id)) {
+            take(world, id, kindOfNext(world));
         }
-        ask(world, i, new Operation.Claim(id, kind));
-        take(world, i, id, kind);
+        world.trace.add(i, () -> new Operation.Claim(id), () -> answer(world, id));
+        if (world.job.claimId == id) {
+            world.workers[i].holds(world.job.attempt, id, world.rows[world.job.attempt].kind);
+        } else {
+            world.workers[i].forget();
+        }
     }
 
-    private static void ask(World world, int i, Operation.Claim claim) {
-        world.trace.add(i, () -> claim, () -> Doors.answer(world, claim));
-    }
-
-    /** The transaction under the row's lock: it is one step, for no other can come between. */
-    static void take(World world, int i, int id, Kind kind) {
+    private static String answer(World world, int id) {
         Job job = world.job;
-        job.attempt++;
-        job.leaseOver = false;
-        if (kind != Kind.VERIFY) {
-            job.state = RefundState.RUNNING;
-            job.next = kind == Kind.WEIGH ? job.next : kind;
-            job.claimId = id;
+        if (job.claimId == id) {
+            return job.next.word() + " " + job.attempt;
         }
-        Row row = world.rows[job.attempt];
-        row.claimId = id;
-        row.kind = kind;
-        holds(world, i, id, kind);
+        if (world.wasGiven(id)) {
+            return "spent";
+        }
+        if (job.due == Due.NEVER) {
+            return job.state.isClosed() ? "closed" : "in_review";
+        }
+        return job.claimId == 0 ? "not_due" : "busy";
     }
 
-    private static void holds(World world, int i, int id, Kind kind) {
-        Worker worker = world.workers[i];
-        worker.holds(world.job.attempt, id, kind);
-        worker.seen = kind == Kind.VERIFY ? world.job.state : worker.seen;
+    private static void take(World world, int id, Kind kind) {
+        Job job = world.job;
+        if (job.claimId != 0) {
+            world.rows[job.attempt].endedAs = Cause.TAKEN_OVER.word();
+            world.rows[job.attempt].needsLookUp = false;
+        }
+        job.attempt++;
+        job.claimId = id;
+        job.leaseOver = false;
+        job.claimOld = false;
+        job.next = kind == Kind.SEND ? Kind.SEND : Kind.RECONCILE;
+        if (!job.state.isClosed()) {
+            job.state = RefundState.RUNNING;
+        }
+        world.rows[job.attempt].claimId = id;
+        world.rows[job.attempt].kind = kind;
     }
 
     private static String claims(World world, int attempt, Kind kind) {
-        String verb = world.job.state == RefundState.RUNNING ? " takes over with attempt " : " claims attempt ";
+        String verb = world.job.claimId != 0 ? " takes over with attempt " : " claims attempt ";
         return verb + attempt + " (" + kind.word() + ")";
     }
 }

@@ -1,7 +1,5 @@
 package dev.refundfence.model;
 
-import java.util.function.Supplier;
-
 /** What crashes and Temporal do to an execution: it ends, it runs twice, it runs late, it is given up while it still runs. */
 final class CopySteps {
     private static final int COPIES = 2;
@@ -27,16 +25,23 @@ final class CopySteps {
     private void crash(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
         choices.fault(Fault.CRASH, () -> choices.name(i) + " crashes", next -> next.workers[i].forget());
+        choices.fault(
+                Fault.CRASH,
+                () -> choices.name(i) + " crashes, and runs the whole workflow task again with the same claim id",
+                next -> next.workers[i].startsAgain());
         if (worker.phase == Worker.Phase.CALLING
                 && worker.kind == Kind.SEND
                 && !worker.stalled
                 && !world.provider.wireIsFull()) {
-            choices.fault(Fault.CRASH, () -> choices.name(i) + " crashes; its request is on the wire", next -> {
-                next.provider.delay(setting.keyOf(next.workers[i]));
-                next.workers[i].forget();
-            });
+            choices.fault(
+                    Fault.CRASH,
+                    () -> choices.name(i) + " crashes; its request is on the wire, and its workflow task runs again",
+                    next -> {
+                        next.provider.delay(setting.keyOf(next.workers[i]));
+                        next.workers[i].startsAgain();
+                    });
         }
-        if (worker.phase == Worker.Phase.TO_DECIDE) {
+        if (worker.phase == Worker.Phase.TO_WRITE) {
             choices.fault(
                     Fault.COPY,
                     () -> choices.name(i) + " ends: it was a copy whose result nobody waits for",
@@ -44,39 +49,26 @@ final class CopySteps {
         }
     }
 
-    /** Two copies bound the search. A copy begins at an activity's beginning: nothing resumes in the middle of a call. */
-    private static void copy(Worker worker, int i, Choices<World> choices) {
-        switch (worker.phase) {
-            case UNCERTAIN, TO_DECIDE, TO_WRITE ->
-                again(choices, i, worker.phase, () -> " repeats what " + choices.name(i) + " does");
-            case HOLDING -> {
-                again(choices, i, worker.phase, () -> " runs the same activity");
-                givenUp(choices, i, Answer.NOT_SENT, () -> " gives the activity up as not started; it is still to run");
-            }
-            case CALLING, HEARD -> {
-                again(choices, i, Worker.Phase.HOLDING, () -> " runs the same activity from its beginning");
-                givenUp(choices, i, Answer.UNKNOWN, () -> " gives the activity up as unknown; it still runs");
-            }
-            case IDLE, TO_BOOK -> {}
-        }
-    }
-
-    private static void again(Choices<World> choices, int i, Worker.Phase phase, Supplier<String> words) {
-        choices.fault(Fault.COPY, () -> choices.name(1 - i) + words.get(), next -> {
-            Worker twin = copyOf(next, i);
-            twin.phase = phase;
-            if (phase == Worker.Phase.HOLDING) {
-                twin.startsAgain();
-            }
-        });
-    }
-
-    /** The workflow's timers do not stop the activity: from here on both go on under one fence. */
-    private static void givenUp(Choices<World> choices, int i, Answer believed, Supplier<String> words) {
+    /** Neither time-out stops the first execution: from here on both go on under one claim id. */
+    private void copy(Worker worker, int i, Choices<World> choices) {
         choices.fault(
                 Fault.COPY,
-                () -> choices.name(1 - i) + ", the workflow of " + choices.name(i) + "," + words.get(),
-                next -> copyOf(next, i).decidesOn(believed));
+                () -> choices.name(1 - i) + " runs the whole workflow task of " + choices.name(i)
+                        + " again, with the same claim id",
+                next -> copyOf(next, i).startsAgain());
+        if (worker.phase == Worker.Phase.UNCERTAIN) {
+            return;
+        }
+        boolean saysNotSent = worker.phase == Worker.Phase.HOLDING && !setting.keeps(Guard.NOT_SENT_IS_RECHECKED);
+        choices.fault(
+                Fault.COPY,
+                () -> choices.name(1 - i) + ", the workflow of " + choices.name(i)
+                        + ", gives up a step that still runs and goes on to the write",
+                next -> {
+                    Worker twin = copyOf(next, i);
+                    twin.goesToWrite();
+                    twin.answer = saysNotSent ? Answer.NOT_SENT : Answer.NONE;
+                });
     }
 
     private static Worker copyOf(World world, int i) {

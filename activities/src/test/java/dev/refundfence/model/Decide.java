@@ -15,41 +15,40 @@ final class Decide {
         this.setting = setting;
     }
 
-    /** What a holder may decide now, from all evidence and its last exchange. */
+    /** What a holder may decide now. It brings an answer of its own only where a guard is taken away. */
     Set<Resolve> held(World world, Worker worker) {
-        if (worker.kind == Kind.VERIFY) {
-            return verified(world);
-        }
+        Answer last = worker.answer == Answer.NONE ? world.rows[world.job.attempt].outcome() : worker.answer;
+        return world.job.state.isClosed() && setting.keeps(Guard.CLOSED_HAS_OWN_DECISIONS)
+                ? closed(world, last)
+                : open(world, last);
+    }
+
+    private Set<Resolve> open(World world, Answer last) {
         Evidence all = Evidence.stored(world);
-        Answer unstored = worker.answer;
-        boolean failed = all.failed() || unstored == Answer.FAILED;
-        boolean anew = all.succeededAnew() || unstored == Answer.SUCCEEDED_ANEW;
-        boolean succeeded = all.succeeded() || unstored == Answer.SUCCEEDED || believesHint(all);
-        // A failure speaks of the first refund only. A success under another id stands whatever became of the first.
-        if (anew || (succeeded && !failed)) {
-            return EnumSet.of(Resolve.COMPLETE);
+        boolean failed = all.failed() || last == Answer.FAILED;
+        boolean anew = all.succeededAnew() || last == Answer.SUCCEEDED_ANEW;
+        boolean first = all.succeededFirst() || last == Answer.SUCCEEDED || believesHint(all);
+        if (first || anew) {
+            // A failure speaks of the first refund only. Proofs that contradict each other go to a person.
+            return EnumSet.of(first && (failed || anew) ? Resolve.REVIEW : Resolve.COMPLETE);
         }
         if (failed) {
             return failed(world);
         }
-        if (all.says(Answer.PENDING) || unstored == Answer.PENDING) {
-            return EnumSet.of(Resolve.LOOK_UP_NEXT, Resolve.REVIEW);
+        if (all.says(Answer.PENDING) || last == Answer.PENDING) {
+            return askAgain();
         }
-        if (all.says(Answer.DECLINED) || unstored == Answer.DECLINED) {
-            Set<Resolve> possible = declined(world, unstored);
-            // Any refusal may be a temporary one: a person is asked, or the send that a person ordered is repeated.
-            if (world.isRefusedForNow(setting)) {
-                possible.add(Resolve.REVIEW);
-                if (world.job.next == Kind.SEND) {
-                    possible.add(Resolve.SEND_NEXT);
-                }
-            }
-            if (unstored == Answer.NOT_SENT) {
-                possible.addAll(undecided(world, worker));
-            }
-            return possible;
+        Set<Resolve> possible =
+                all.says(Answer.DECLINED) || last == Answer.DECLINED ? declined(world, last) : undecided(world, last);
+        if (all.has(Event.SUCCESS_HINT)) {
+            possible.addAll(askAgain());
         }
-        return undecided(world, worker);
+        return possible;
+    }
+
+    /** Another look-up, or a person when the time for that is used up. */
+    private static Set<Resolve> askAgain() {
+        return EnumSet.of(Resolve.LOOK_UP_NEXT, Resolve.REVIEW);
     }
 
     /** The protocol never does: a hint leads to a look-up, whose answer is the proof. */
@@ -63,7 +62,7 @@ final class Decide {
                 && setting.contract().executesFailedAgain
                 && !hasLanded(world)
                 && setting.keeps(Guard.FAILED_WAITS);
-        return EnumSet.of(mayComeAgain ? Resolve.LOOK_UP_NEXT : Resolve.FAIL);
+        return mayComeAgain ? askAgain() : EnumSet.of(Resolve.FAIL);
     }
 
     /** Whether a look-up that was begun when nothing could be on its way any more still said that it failed. */
@@ -85,32 +84,37 @@ final class Decide {
         for (Row row : world.rows) {
             othersOpen |= row.isOpenSend() && row.heard != Answer.DECLINED;
         }
-        if (!othersOpen || setting.contract().storesRefusals || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS)) {
-            return EnumSet.of(Resolve.FAIL);
+        boolean isFinal =
+                !othersOpen || setting.contract().storesRefusals || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS);
+        Set<Resolve> possible = isFinal ? EnumSet.of(Resolve.FAIL) : askAgain();
+        // Any refusal may be a temporary one: a person is asked, or the send that a person ordered is repeated.
+        if (world.isRefusedForNow(setting)) {
+            possible.add(Resolve.REVIEW);
+            if (world.job.next == Kind.SEND) {
+                possible.add(Resolve.SEND_NEXT);
+            }
         }
-        return answer == Answer.NOT_FOUND
-                ? EnumSet.of(Resolve.LOOK_UP_NEXT, Resolve.REVIEW)
-                : EnumSet.of(Resolve.LOOK_UP_NEXT);
+        if (answer == Answer.NOT_SENT) {
+            possible.addAll(undecided(world, answer));
+        }
+        return possible;
     }
 
     /** Nothing stored says how it ended: the last exchange says what to do next. */
-    private Set<Resolve> undecided(World world, Worker worker) {
-        Resolve same = world.job.next == Kind.SEND ? Resolve.SEND_NEXT : Resolve.LOOK_UP_NEXT;
-        return switch (worker.answer) {
-            // A hint on an open refund costs one look-up and proves nothing by itself.
-            case NONE -> Evidence.of(world, world.unread).hints() ? EnumSet.of(Resolve.LOOK_UP_NEXT) : EnumSet.of(same);
-            // The same again, or a person when the budget is used up.
-            case NOT_SENT -> EnumSet.of(same, Resolve.REVIEW);
-            case KEY_TOO_OLD -> EnumSet.of(Resolve.LOOK_UP_NEXT);
-            // After a send always a look-up; after a look-up a person when the budget is used up.
-            case UNKNOWN ->
-                worker.kind == Kind.SEND
-                        ? EnumSet.of(Resolve.LOOK_UP_NEXT)
-                        : EnumSet.of(Resolve.LOOK_UP_NEXT, Resolve.REVIEW);
-            case NOT_FOUND -> notFound(world);
-            case SUCCEEDED, SUCCEEDED_ANEW, PENDING, FAILED, DECLINED ->
-                throw new IllegalStateException("decided by the evidence: " + worker.answer);
-        };
+    private Set<Resolve> undecided(World world, Answer last) {
+        boolean send = world.job.next == Kind.SEND;
+        if (last == Answer.NOT_FOUND) {
+            return notFound(world);
+        }
+        if (last.isUnsent()) {
+            return send ? EnumSet.of(Resolve.SEND_NEXT, Resolve.REVIEW) : askAgain();
+        }
+        if (send) {
+            return EnumSet.of(Resolve.LOOK_UP_NEXT);
+        }
+        boolean nothingToAsk = setting.contract() == Contract.NO_LOOK_UP
+                && (world.openSends() == 0 || !setting.keeps(Guard.SILENCE_IS_NO_ANSWER));
+        return nothingToAsk ? EnumSet.of(Resolve.SEND_NEXT, Resolve.REVIEW) : askAgain();
     }
 
     /** A not-found is no proof: with a send open it allows a resend under the provider's promise, and nothing else. */
@@ -129,29 +133,31 @@ final class Decide {
         return EnumSet.of(Resolve.LOOK_UP_NEXT, resend ? Resolve.SEND_NEXT : Resolve.REVIEW);
     }
 
-    /** A closed refund's hint was looked up. */
-    private static Set<Resolve> verified(World world) {
-        Evidence all = Evidence.stored(world);
-        boolean cameBack = all.failed() && !all.succeededAnew();
-        if (world.job.state == RefundState.SUCCEEDED && cameBack) {
-            return EnumSet.of(Resolve.RETURN);
-        }
-        boolean moved = all.succeeded() && !cameBack;
-        if (world.job.state == RefundState.FAILED && moved && !world.job.alerted) {
+    /** Evidence against a closed refund was looked up: {@code VerifyPolicy}. */
+    private Set<Resolve> closed(World world, Answer last) {
+        Evidence unread = Evidence.of(world, world.unread);
+        if (world.job.state == RefundState.SUCCEEDED) {
+            if (isSecondSuccessTold(world)) {
+                return EnumSet.of(Resolve.PAID_TWICE);
+            }
+            // A refusal is unread here only where a guard is taken away.
+            if ((unread.failed() || unread.says(Answer.DECLINED)) && last != Answer.SUCCEEDED) {
+                return EnumSet.of(Resolve.RETURN);
+            }
+        } else if (last == Answer.FAILED && !setting.contract().executesFailedAgain && !unread.succeededAnew()) {
+            return EnumSet.of(Resolve.AGREE);
+        } else if (unread.succeeded()) {
             return EnumSet.of(Resolve.ALERT);
         }
-        return EnumSet.of(Resolve.KEEP, Resolve.WEIGH);
+        return EnumSet.of(Resolve.ASK_LATER, Resolve.GIVE_UP);
     }
 
-    /** What a closed refund's unread evidence means, hints against it apart: those are looked up first. */
-    Resolve closed(World world) {
-        Evidence unread = Evidence.of(world, world.unread);
+    private boolean isSecondSuccessTold(World world) {
         Evidence all = Evidence.stored(world);
-        if (world.job.state == RefundState.SUCCEEDED) {
-            boolean misread = unread.says(Answer.DECLINED) && !setting.keeps(Guard.DECLINED_IS_NOT_FAILED);
-            return misread || (unread.failed() && !all.succeededAnew()) ? Resolve.RETURN : Resolve.WEIGH;
+        if (!world.job.bookedAnew) {
+            return all.succeededAnew();
         }
-        boolean moved = unread.succeeded() && (all.succeededAnew() || !all.failed());
-        return world.job.state == RefundState.FAILED && moved ? Resolve.ALERT : Resolve.WEIGH;
+        return (all.succeededFirst() || all.has(Event.SUCCESS_HINT))
+                && (setting.contract().executesFailedAgain || !all.failed());
     }
 }

@@ -40,16 +40,29 @@ final class Evidence {
     }
 
     boolean says(Answer answer) {
-        for (int attempt = 1; attempt <= World.ATTEMPTS; attempt++) {
-            if ((set & bit(attempt)) != 0 && world.rows[attempt].heard == answer) {
-                return true;
-            }
+        return (set & replies(world, answer)) != 0;
+    }
+
+    /** The set of all replies that say so. */
+    static int replies(World world, Answer answer) {
+        int replies = 0;
+        for (int attempt = 1; attempt <= world.job.attempt; attempt++) {
+            replies |= world.rows[attempt].heard == answer ? bit(attempt) : 0;
         }
-        return false;
+        return replies;
     }
 
     boolean succeeded() {
-        return succeededAnew() || says(Answer.SUCCEEDED) || has(Event.SUCCESS_PROOF);
+        return succeededAnew() || succeededFirst();
+    }
+
+    boolean succeededFirst() {
+        return says(Answer.SUCCEEDED) || has(Event.SUCCESS_PROOF);
+    }
+
+    /** A success that no failure has undone. */
+    boolean provesPaid() {
+        return succeededAnew() || (succeededFirst() && !failed());
     }
 
     boolean succeededAnew() {
@@ -63,5 +76,9 @@ final class Evidence {
 
     boolean hints() {
         return has(Event.SUCCESS_HINT) || has(Event.FAILURE_HINT);
+    }
+
+    boolean saysOnly(Answer answer) {
+        return set == replies(world, answer);
     }
 }

@@ -2,9 +2,13 @@ package dev.refundfence.model;
 
 /** The kinds of trouble that the search may mix. Slowness is no fault: a step may be arbitrarily late, and a lease may end, in every run. */
 enum Fault {
-    CRASH("a worker dies at any point"),
+    CRASH("a worker dies at any point, and its workflow task may run again"),
     LOST_COMMIT("the answer to a COMMIT is lost"),
-    COPY("Temporal runs an activity twice or late, gives one up, or a workflow is reset"),
+    COPY("Temporal runs a workflow task twice, or gives up a step that still runs"),
+    LOST_WAKE_UP("a run is lost, or misses a wake-up"),
+    STUCK_WORKER("a worker hangs and keeps its workflow task open"),
+    OLD_CLAIM("seconds pass between a claim and its call"),
+    THROTTLE("the provider turns a request away with a Retry-After"),
     UNREACHABLE("the provider cannot be connected to"),
     LOST_REQUEST("a request is lost on its way"),
     LOST_REPLY("the provider carries a request out and its reply is lost"),

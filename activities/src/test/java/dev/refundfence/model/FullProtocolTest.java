@@ -32,6 +32,7 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
+    @Tag("full-size-only")
     void nothing_forbidden_happens_when_a_refused_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
         search(Stream.of(Contract.values())
                 .map(contract -> new Configurations.Group(
@@ -41,6 +42,22 @@ class FullProtocolTest {
                                         Setting.of(contract, Set.of(Fault.REFUSE, Fault.FORGET, Fault.OPERATOR, fault)))
                                 .toList()))
                 .toList());
+    }
+
+    /** Some guards need more faults or claims for their story than the other searches have. */
+    @Test
+    @Tag("long")
+    @Tag("model")
+    @Tag("full-size-only")
+    void no_story_of_a_guard_happens_while_the_guard_stands() {
+        for (Guard guard : Guard.values()) {
+            if (guard.where.captured() == 0) {
+                Found found = GuardSearch.storyWith(guard);
+                assertThat(found.exhausted())
+                        .as("%s: %s", guard.id(), Told.story(found.breach(), found.story()))
+                        .isTrue();
+            }
+        }
     }
 
     private static void search(List<Configurations.Group> groups) throws Exception {
@@ -57,7 +74,12 @@ class FullProtocolTest {
                         .forEach(complaints::add);
             }
         }
-        System.out.printf("model: %,d states in %d s%n", states, (System.nanoTime() - started) / 1_000_000_000);
+        System.out.printf(
+                "model: %d searches, %,d states, %d complaints in %d s%n",
+                groups.stream().mapToInt(group -> group.settings().size()).sum(),
+                states,
+                complaints.size(),
+                (System.nanoTime() - started) / 1_000_000_000);
 
         assertThat(complaints).isEmpty();
     }
@@ -68,7 +90,8 @@ class FullProtocolTest {
             Setting setting = Where.two(captured, Fault.LOST_REPLY, Fault.LOST_REQUEST, Fault.WEBHOOK)
                     .setting();
             PairModel model = new PairModel(setting, captured);
-            Found found = new Search<>(model, setting.faults(), Breach.SAFETY, 100_000).run();
+            Search<Pair> search = new Search<>(model, setting.faults(), Breach.SAFETY, 100_000);
+            Found found = search.run();
             System.out.printf(
                     "model: two refunds, room for %d: %,d states, depth %d%n", captured, found.states(), found.depth());
 
@@ -76,6 +99,7 @@ class FullProtocolTest {
                     .as(Told.story(found.breach(), found.story()))
                     .isTrue();
             assertThat(found.exhausted()).isTrue();
+            assertThat(new Progress<>(model).firstStuck(search.table(), 1)).isNegative();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.model;
 
 import static dev.refundfence.model.Contract.EXECUTES_FAILED_AGAIN;
+import static dev.refundfence.model.Contract.NO_LOOK_UP;
 import static dev.refundfence.model.Contract.NO_PROMISE;
 import static dev.refundfence.model.Contract.REPLAYS;
 import static dev.refundfence.model.Where.one;
@@ -13,30 +14,15 @@ import java.util.Locale;
  * are not needed for safety and are kept for a promise.
  */
 enum Guard {
-    FENCE_IN_COMPLETE(
-            Breach.OVER_CAPTURED,
-            one(REPLAYS, Fault.LOST_COMMIT),
-            "`complete` changes the row only under state, attempt and claim id of its holder.",
-            "A completion whose answer was lost is repeated, and the payment's balance is booked a second time."),
-    FENCE_IN_RESCHEDULE(
-            Breach.REOPENED,
-            one(REPLAYS, Fault.COPY),
-            "`reschedule` changes the row only under state, attempt and claim id of its holder.",
-            "Somebody who had given up opens a refund again that has succeeded."),
-    FENCE_IN_FAIL(
-            Breach.CLOSED_WRONG,
-            one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
-            "`fail` changes the row only under state, attempt and claim id of its holder.",
-            "An old holder's refusal closes the refund as failed after a later send has moved the money."),
-    FENCE_IN_REVIEW(
-            Breach.REOPENED,
-            one(REPLAYS, Fault.COPY),
-            "`review` changes the row only under state, attempt and claim id of its holder.",
-            "Somebody who had given up hands a person a refund that has succeeded."),
+    FENCE_IN_WRITE(
+            Breach.OLD_FENCE,
+            one(REPLAYS),
+            "The write changes the row only under the attempt and claim id of its holder, whatever it decides.",
+            "A holder that was replaced ends the claim of its successor."),
     STATE_IN_FENCE(
-            Breach.OVER_CAPTURED,
+            Breach.OLD_FENCE,
             one(REPLAYS, Fault.LOST_COMMIT),
-            "A fence ends with its turn: the WHERE names `running`, and `claim_id` is null in every other state (either half is enough).",
+            "A fence ends with the state that it was given in: every write clears `claim_id`.",
             "A write that was committed and not answered is repeated under a fence that still fits."),
     CLAIM_ID_ON_REPEAT(
             Breach.TWO_HOLDERS,
@@ -50,9 +36,14 @@ enum Guard {
             "The successor orders again without asking what became of the first order."),
     BEGIN_ONCE(
             Breach.CALLED_TWICE,
-            one(REPLAYS, Fault.COPY),
+            one(REPLAYS, Fault.CRASH),
             "Begin-call refuses when this attempt's `called_at` is set.",
-            "An activity that runs twice calls twice under one claim."),
+            "A workflow task that runs again calls twice under one claim."),
+    NO_SEND_OVER_UNREAD(
+            Breach.SENT_OVER_PROOF,
+            one(REPLAYS),
+            "Begin-call reads unread evidence under its lock, and lets no send begin over any.",
+            "A planned resend leaves although the old holder has stored its success."),
     FENCE_IN_BEGIN_CALL(
             Breach.CLOSED_WRONG,
             one(REPLAYS, Fault.OPERATOR),
@@ -71,8 +62,8 @@ enum Guard {
     NOT_SENT_IS_RECHECKED(
             Breach.NOT_SENT_OVER_CALL,
             one(REPLAYS, Fault.COPY),
-            "Reschedule and review let \"not sent\" stand only if this attempt's call has not begun, or its own execution reported it.",
-            "The workflow gives an activity up as not started, a copy of it begins, and the books say that nothing was sent."),
+            "The write reads what the call came to from the claim's record, never from the workflow.",
+            "The workflow gives a step up as not started, the step begins, and the books say that nothing was sent."),
     KEY_CONSTANT(
             Breach.MONEY_TWICE,
             one(REPLAYS),
@@ -98,6 +89,11 @@ enum Guard {
             one(REPLAYS),
             "A holder that finds itself superseded still stores what it heard.",
             "The only receipt of a refund is thrown away because its owner was late."),
+    RECEIPT_COMMITTED_FIRST(
+            Breach.EVIDENCE_LOST,
+            one(REPLAYS),
+            "A receipt that could not be stored at once is committed before the write, in its own transaction.",
+            "A superseded write rolls the only receipt back."),
     EVENTS_ONCE(
             Breach.EVIDENCE_LOST,
             one(REPLAYS, Fault.WEBHOOK),
@@ -106,7 +102,7 @@ enum Guard {
     EVENTS_THROUGH_THE_FENCE(
             Breach.OLD_FENCE,
             one(REPLAYS, Fault.WEBHOOK),
-            "An event is evidence: it never moves a refund itself.",
+            "An event is evidence: it never closes a refund itself.",
             "An event closes a refund under the hands of its holder."),
     HINT_IS_LOOKED_UP(
             Breach.BOOKED_WRONG,
@@ -118,26 +114,52 @@ enum Guard {
             one(REPLAYS, Fault.BOUNCE, Fault.HINT),
             "The holder's write that closes a refund makes every hint against that end unread again.",
             "The money comes back while its success is being booked, and the books never learn of it."),
+    HINTS_COME_BACK_AFTER_FAILURE(
+            Breach.BOUNCE_FORGOTTEN,
+            one(NO_LOOK_UP, Fault.HIDE, Fault.BOUNCE, Fault.HINT, Fault.OPERATOR)
+                    .withClaims(2),
+            "A person's `confirm_succeeded` of a failed refund makes every hint against the success unread.",
+            "The money comes back while the proposal waits. The hint agrees with `failed`, so nobody ever reads it."),
+    EVERY_WRITE_APPLIES_EVIDENCE(
+            Breach.STUCK,
+            one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1),
+            "Cancels and resolutions apply the evidence rule to what is unread, like every other write.",
+            "A cancelled refund keeps unread evidence that no claim will read."),
+    EVIDENCE_REOPENS_REVIEW(
+            Breach.STUCK,
+            one(REPLAYS).withClaims(2),
+            "Evidence that bears on a review makes the refund ready in the transaction that stores it.",
+            "The proof of success lies unread beside a review."),
+    OVERDUE_IS_SWEPT(
+            Breach.STUCK,
+            one(REPLAYS, Fault.LOST_WAKE_UP).withClaims(1),
+            "The sweep finds open refunds that are due or whose lease is over.",
+            "A refund without a run waits for ever."),
     UNREAD_IS_SWEPT(
             Breach.STUCK,
-            one(REPLAYS, Fault.BOUNCE, Fault.WEBHOOK),
-            "The sweep wakes refunds in any state that have unread evidence.",
+            one(REPLAYS, Fault.LOST_WAKE_UP, Fault.HINT).withClaims(1),
+            "The sweep finds closed refunds that are due or whose lease is over.",
             "Evidence about a closed refund waits for ever."),
+    STEPS_HAVE_A_TIME_LIMIT(
+            Breach.STUCK,
+            one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
+            "Every local activity has a start-to-close limit.",
+            "A step hangs while no claim is held, so no lease tells the sweep of it."),
+    STUCK_RUN_IS_REPLACED(
+            Breach.STUCK,
+            one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
+            "If a lease stays over after the sweep's call, the sweep terminates the run and starts another.",
+            "A sick worker keeps its workflow task open and hears no signal."),
     DELETES_ONLY_WEIGHED(
-            Breach.EVIDENCE_LOST,
-            one(REPLAYS, Fault.WEBHOOK),
-            "A write deletes exactly the unread rows that its decision weighed.",
-            "Evidence that came between decision and write is gone unread."),
-    NEW_EVIDENCE(
+            Breach.CONTRADICTED,
+            one(REPLAYS, Fault.BOUNCE, Fault.WEBHOOK, Fault.HINT).withClaims(2),
+            "Evidence stays unread until a write has settled it: one that asks again later deletes nothing.",
+            "The proof of a bounce is dropped because an older look-up did not show it."),
+    LOCK_THEN_READ(
             Breach.OVER_UNREAD,
             one(REPLAYS, Fault.WEBHOOK),
-            "`fail` and `review` are refused while evidence is unread that the decision did not weigh.",
+            "The write locks the row by a statement of its own, and only then reads and judges the evidence.",
             "A refund goes to a person although the proof of its success has just arrived."),
-    NO_UNREAD_UNDER_RELEASE(
-            Breach.RELEASED_OVER_PROOF,
-            one(REPLAYS, Fault.HIDE, Fault.OPERATOR),
-            "An operator's `confirm_nothing_moved` and `send_again` are refused while evidence is unread.",
-            "A person, shown nothing by the provider, releases a refund whose receipt has just come in."),
     DECLINED_LOOKS_FOR_OTHERS(
             Breach.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
@@ -145,7 +167,7 @@ enum Guard {
             "One order is refused, another is carried out, and the books say failed."),
     DECLINED_IS_NOT_FAILED(
             Breach.CLOSED_WRONG,
-            one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
+            one(EXECUTES_FAILED_AGAIN, Fault.REFUSE).withClaims(4),
             "After a success is booked, the refusal of another request changes nothing.",
             "The late refusal of an old order takes back a refund whose money is gone."),
     EVERY_SEND_WAS_REFUSED(
@@ -168,21 +190,21 @@ enum Guard {
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
             "After that wait, only a look-up that was begun after it and still says `Failed` closes the refund.",
             "The wait is over, and what was heard before it is taken for the present."),
-    FAIL_IS_RECHECKED(
-            Breach.CLOSED_WRONG,
-            one(EXECUTES_FAILED_AGAIN, Fault.COPY, Fault.REFUSE),
-            "`fail` becomes a look-up if this attempt's own send has begun and nothing was heard of it.",
-            "An old refusal closes the refund while a copy of the newest send has begun and moves the money."),
     VERIFY_FENCE(
+            Breach.OLD_FENCE,
+            one(REPLAYS, Fault.HINT),
+            "A claim of a closed refund has the same lease and fence as any other.",
+            "A holder that was replaced ends its successor's look-up."),
+    CLOSED_IS_LOOKED_UP(
+            Breach.SENT_WHEN_CLOSED,
+            one(REPLAYS, Fault.HINT),
+            "A claim of a closed refund is always a look-up: a send begins only in `running`.",
+            "A hint makes a refund due whose `next_action` still says send."),
+    CLOSED_HAS_OWN_DECISIONS(
             Breach.OVER_CAPTURED,
-            one(EXECUTES_FAILED_AGAIN, Fault.BOUNCE, Fault.HINT),
-            "A verify is fenced by the closed state that it was claimed for, the newest attempt and its claim id, not ended.",
-            "A refund that came back once is taken back from the balance twice."),
-    FENCE_OF_THE_BOUNCE(
-            Breach.OVER_CAPTURED,
-            one(EXECUTES_FAILED_AGAIN, Fault.BOUNCE, Fault.WEBHOOK),
-            "`returned` is fenced on `succeeded` and the attempt on which it was decided.",
-            "Two readers of one event take the same refund back twice."),
+            one(REPLAYS, Fault.HINT),
+            "A closed refund has its own decisions: agree, mark returned, alert, ask later.",
+            "The open refund's rules book the same success again."),
     FENCE_OF_THE_OPERATOR(
             Breach.OVER_CAPTURED,
             one(REPLAYS, Fault.OPERATOR),
@@ -218,6 +240,11 @@ enum Guard {
             two(2, Fault.LOST_REQUEST),
             "A provider's refund id belongs to one refund.",
             "Two refunds are booked on one receipt."),
+    OWNED_ID_IS_AMBIGUOUS(
+            Breach.STUCK,
+            two(2, Fault.LOST_REQUEST),
+            "A provider's refund id that another refund owns is judged again as ambiguous.",
+            "The write tries `complete` for ever."),
     PAYMENT_MATCH_IS_A_HINT(
             Breach.BOOKED_WRONG,
             two(2, Fault.LOST_REQUEST, Fault.WEBHOOK),
@@ -229,6 +256,36 @@ enum Guard {
             one(REPLAYS, Fault.LOST_COMMIT, Fault.COPY),
             "The fence compares `attempt` as well as `claim_id`.",
             "It puts the claims into an order that people, keys of observations and operators' fences use."),
+    NO_UNREAD_UNDER_RELEASE(
+            Breach.NONE,
+            one(REPLAYS, Fault.HIDE, Fault.OPERATOR),
+            "An operator's `confirm_nothing_moved` and `send_again` are refused while evidence is unread.",
+            "It stands behind evidence-reopens-review, which leaves no review with unread evidence."),
+    NOT_BEFORE(
+            Breach.CALL_TOO_EARLY,
+            one(REPLAYS, Fault.THROTTLE, Fault.HINT),
+            "Evidence that needs a look-up makes a refund due no earlier than `not_before`.",
+            "Hints do not make us call a provider that has asked us to wait."),
+    NO_CALL_OVER_PROOF(
+            Breach.CALL_TOO_EARLY,
+            one(REPLAYS, Fault.THROTTLE, Fault.WEBHOOK),
+            "Begin-call lets no call of an open refund begin over an unread proof.",
+            "A proof is judged at once, and costs no call."),
+    RETRY_AFTER_IS_KEPT(
+            Breach.RETRY_AFTER_FORGOTTEN,
+            one(REPLAYS, Fault.THROTTLE, Fault.BOUNCE, Fault.WEBHOOK),
+            "A claim that a proof brought forward keeps the `not_before` that it found.",
+            "A proof that does not close the refund does not cancel the Retry-After."),
+    CALL_SOON_AFTER_CLAIM(
+            Breach.CALL_TOO_LATE,
+            one(REPLAYS, Fault.OLD_CLAIM),
+            "Begin-call refuses when the claim is more than a few seconds old.",
+            "Calls that were counted long ago do not leave all at once."),
+    SILENCE_IS_NO_ANSWER(
+            Breach.FUTILE,
+            one(NO_LOOK_UP),
+            "Without a look-up, a send follows a reconcile only if no send is open.",
+            "The refund waits for an event, then for a person."),
     CALL_ONLY_WHEN_PROVEN(
             Breach.UNPROVEN_CLAIM,
             one(REPLAYS, Fault.LOST_COMMIT),

@@ -15,13 +15,23 @@ final class GuardSearch {
     static Found storyWithout(Guard guard) {
         Setting setting = guard.where.setting().without(guard);
         if (guard.foundAs == Breach.STUCK) {
-            return stuck(setting);
+            PairModel pair = new PairModel(setting, guard.where.captured());
+            return guard.where.captured() == 0
+                    ? stuck(new RefundModel(setting), Progress.of(setting), setting)
+                    : stuck(pair, new Progress<>(pair), setting);
         }
         Set<Breach> wanted = guard.foundAs == Breach.NONE ? Breach.SAFETY : EnumSet.of(guard.foundAs);
         return guard.where.captured() == 0
                 ? search(new RefundModel(setting), setting, wanted).run()
                 : search(new PairModel(setting, guard.where.captured()), setting, wanted)
                         .run();
+    }
+
+    /** What the whole protocol does where the story of a guard of one refund is found. */
+    static Found storyWith(Guard guard) {
+        Setting setting = guard.where.setting();
+        return search(new RefundModel(setting), setting, EnumSet.allOf(Breach.class))
+                .run();
     }
 
     /** What safety says of the protocol without the guard, in some setting. */
@@ -35,10 +45,10 @@ final class GuardSearch {
     }
 
     /** Breadth first here too: the first state that cannot come to rest is the nearest one. */
-    private static Found stuck(Setting setting) {
-        Search<World> search = search(new RefundModel(setting), setting, EnumSet.noneOf(Breach.class));
+    private static <W> Found stuck(Model<W> model, Progress<W> progress, Setting setting) {
+        Search<W> search = search(model, setting, EnumSet.noneOf(Breach.class));
         Found all = search.run();
-        int stuck = Progress.of(setting).firstStuck(search.table(), 1);
+        int stuck = progress.firstStuck(search.table(), 1);
         List<String> story = stuck < 0 ? List.of() : search.story(stuck);
         Breach breach = stuck < 0 ? Breach.NONE : Breach.STUCK;
         return new Found(all.states(), story.size(), Duration.ZERO, false, breach, story);

@@ -27,7 +27,7 @@ class GuardTest {
     @ParameterizedTest
     @MethodSource("withStory")
     void each_guard_has_a_story_that_happens_without_it(Guard guard) {
-        Found found = GuardSearch.storyWithout(guard);
+        Found found = Stories.of(guard);
         System.out.printf(
                 "model: without %-28s %s in %s at depth %d of %,d states%s%n",
                 guard.id(),

@@ -28,7 +28,7 @@ final class GuardsPage {
                     %s
 
                 The model in `activities/src/test/java/dev/refundfence/model` is the protocol of [fencing.md](fencing.md) as a finite
-                state machine: two workers, the database, a provider, time, a person. It is searched breadth first with every pair of
+                state machine: two workers, the database, a provider, time, the sweep, a person. It is searched breadth first with every pair of
                 the faults below, and nothing forbidden happens. Then one guard is taken away at a time. Each story here is the
                 shortest one that the search finds under the named contract and faults; every line is one step.
 
@@ -46,10 +46,13 @@ final class GuardsPage {
                 ## What the model leaves out
 
                 Its bounds: two workers, three claims, two copies of an activity, two acts of an operator, one hint, and two kinds of fault
-                at a time. It has no failover that loses a confirmed COMMIT, no wrong account, no pause or dispute, no budget of calls, no
-                forged message, no amount that differs from the order, no listing that does not end and no provider without look-up. A
-                look-up finds a refund by its key, but for the two refunds of one payment. Durations are not counted: what depends on a
-                budget or a delay may end at any time. That a refund gets to its end is asked in a simple form: from the states that were
+                at a time. It has no failover that loses a confirmed COMMIT, no wrong account, no pause or dispute, no acceptance, no
+                forged message, no amount that differs from the order and no listing that does not end. A
+                look-up finds a refund by its key, but for the two refunds of one payment. Durations are not counted:
+                a lease, a Retry-After and a claim's time to begin are running or over; a backoff or a polling interval may end at any time.
+                A Retry-After counts from the write that reads it until the refund closes or a person orders a call. A worker that hangs
+                without a claim is assumed to obey its step's time limit. The budget of calls has a simulation of its own, `BudgetModelTest`.
+                That a refund gets to its end is asked in a simple form: from the states that were
                 met, some way without a further fault leads to a closed refund or to a person, with nothing left to read.
 
                 The guards overlap on purpose. Where a story ends before money moves, another guard still stands behind the one that was

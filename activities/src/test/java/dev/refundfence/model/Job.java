@@ -21,10 +21,16 @@ final class Job {
     int booked = 1;
     int businessRows;
     boolean alerted;
-    /** Not due yet. A search lets any time pass, so only scripts know of it, and no state keeps it. */
-    boolean waits;
-    /** The attempts of which a review was opened again by evidence, a bit each: what the transitions keep. Only scripts ask. */
-    int reopened;
+    /** The provider's second refund id is the one that is booked. */
+    boolean bookedAnew;
+    /** The claim is older than a call may begin. */
+    boolean claimOld;
+
+    Due due = Due.NOW;
+    /** {@code not_before} lies in the future. */
+    boolean notBefore;
+    /** No column: a Retry-After that a write has seen is still running. Closing, and a person's order, overrule it. */
+    boolean retryAfter;
 
     void code(Codec codec) {
         state = codec.word(state, Worker.STATES);
@@ -38,10 +44,29 @@ final class Job {
         booked = codec.bits(booked, 2);
         businessRows = codec.bits(businessRows, 2);
         alerted = codec.flag(alerted);
+        bookedAnew = codec.flag(bookedAnew);
+        claimOld = codec.flag(claimOld);
+        due = codec.word(due, Due.ALL);
+        notBefore = codec.flag(notBefore);
+        retryAfter = codec.flag(retryAfter);
     }
 
     /** What the payment's row says is refunded: 0 or 1, unless a booking was made or undone twice. */
     int refunded() {
         return booked - 1;
+    }
+
+    /** Whether a claim would be given now. */
+    boolean isClaimable() {
+        return claimId == 0 ? due == Due.NOW : leaseOver;
+    }
+
+    void enter(RefundState newState) {
+        state = newState;
+        due = newState == RefundState.READY ? Due.NOW : Due.NEVER;
+        if (newState.isClosed()) {
+            notBefore = false;
+            retryAfter = false;
+        }
     }
 }

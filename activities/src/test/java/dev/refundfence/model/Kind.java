@@ -6,9 +6,8 @@ import java.util.Locale;
 public enum Kind {
     SEND,
     RECONCILE,
-    /** Calls nothing: the refund is not due, but evidence waits to be read. */
-    WEIGH,
-    /** A look-up for a closed refund, because a hint speaks against how it was closed. */
+
+    /** A look-up for a closed refund, because evidence speaks against how it was closed. */
     VERIFY;
 
     static final Kind[] ALL = values();

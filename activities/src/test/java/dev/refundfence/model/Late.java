@@ -11,12 +11,18 @@ final class Late {
     private final Setting setting;
     private final CallSteps calls;
     private final Write write;
+    private final ClaimSteps claims;
+    private final WriteSteps receipts;
+    private final PeopleSteps people;
     private final OutsideSteps outside;
 
     Late(Setting setting) {
         this.setting = setting;
         calls = new CallSteps(setting);
         write = new Write(setting);
+        claims = new ClaimSteps(setting);
+        receipts = new WriteSteps(setting);
+        people = new PeopleSteps(setting);
         outside = new OutsideSteps(setting);
     }
 
@@ -36,15 +42,20 @@ final class Late {
 
     private void carryOut(World world, Operation operation) {
         switch (operation) {
-            case Operation.Claim claim -> claim(world, claim);
+            case Operation.Claim claim -> claims.claim(world, 0, claim.claim());
             case Operation.Begin begin -> {
                 hold(world, begin.holder());
                 calls.begin(world, 0);
             }
-            case Operation.Hear hear -> hear(world, hear);
-            case Operation.Write wanted -> write(world, wanted);
-            case Operation.LateWrite wanted -> write(world, wanted);
-            case Operation.Wake wake -> WriteSteps.wake(world, 0, wake);
+            case Operation.Hear hear -> {
+                hold(world, hear.holder());
+                world.workers[0].answer = hear.answer();
+                receipts.stored(world, 0);
+            }
+            case Operation.Write wanted -> {
+                hold(world, wanted.holder());
+                write.commit(world, 0, wanted.resolve());
+            }
             case Operation.Resolving resolving -> resolve(world, resolving);
             case Operation.Cancel cancel -> cancel(world, cancel);
             case Operation.Tell tell -> outside.arrives(world, tell.event());
@@ -52,56 +63,15 @@ final class Late {
         }
     }
 
-    private static void claim(World world, Operation.Claim claim) {
-        world.trace.add(0, () -> claim, () -> Doors.answer(world, claim));
-        if (Doors.give(world, claim)) {
-            boolean takeover = world.job.state == RefundState.RUNNING;
-            Kind next = takeover ? Kind.RECONCILE : world.job.next;
-            boolean calls = claim.kind() == Kind.SEND || claim.kind() == Kind.RECONCILE;
-            ClaimSteps.take(world, 0, claim.claim(), calls ? next : claim.kind());
-        }
-    }
-
-    private static Worker hold(World world, Operation.Holder holder) {
-        Worker worker = world.workers[0];
-        worker.holds(holder.attempt(), holder.claim(), holder.kind());
-        worker.seen = holder.closedAs();
-        return worker;
-    }
-
-    /** A silence has nothing to store but its word, which says no more than none. */
-    private static void hear(World world, Operation.Hear hear) {
-        hold(world, hear.holder()).answer = hear.answer();
-        if (hear.answer() == Answer.UNKNOWN) {
-            world.trace.add(0, () -> hear, () -> "kept");
-        } else {
-            WriteSteps.stored(world, 0);
-        }
-    }
-
-    private void write(World world, Operation.Write wanted) {
-        Worker worker = hold(world, wanted.holder());
-        worker.resolve = wanted.resolve();
-        worker.answer = wanted.notSent() ? Answer.NOT_SENT : Answer.NONE;
-        worker.weighed = wanted.weighed();
-        write.commit(world, 0);
-    }
-
-    private void write(World world, Operation.LateWrite wanted) {
-        Worker worker = world.workers[0];
-        worker.unclaimed = true;
-        worker.seen = wanted.look().state();
-        worker.attempt = wanted.look().attempt();
-        worker.resolve = wanted.resolve();
-        worker.weighed = wanted.weighed();
-        write.commit(world, 0);
+    private static void hold(World world, Operation.Holder holder) {
+        world.workers[0].holds(holder.attempt(), holder.claim(), holder.kind());
     }
 
     private void resolve(World world, Operation.Resolving resolving) {
         String answer = judge(world, resolving);
         world.trace.add(0, () -> resolving, () -> answer);
         if (answer.equals("applied")) {
-            PeopleSteps.apply(world, resolving.resolution());
+            people.apply(world, resolving);
         }
     }
 
@@ -114,7 +84,8 @@ final class Late {
         boolean open = world.job.state == RefundState.MANUAL_REVIEW || (failed && confirms);
         boolean sends = resolving.resolution() == Resolution.SEND_AGAIN;
         boolean releases = sends || resolving.resolution() == Resolution.CONFIRM_NOTHING_MOVED;
-        if (!stands || !open || (releases && world.unread != 0) || (failed && !PeopleSteps.isProven(world))) {
+        boolean proven = resolving.anew() ? Evidence.stored(world).succeededAnew() : world.successIsNewest;
+        if (!stands || !open || (releases && world.unread != 0) || (failed && !proven)) {
             return "review changed";
         }
         if (world.isRefusedForNow(setting)) {
@@ -127,21 +98,21 @@ final class Late {
         return sends && world.openSends() > 0 && !mayResend ? "key too old" : "applied";
     }
 
-    private static void cancel(World world, Operation.Cancel cancel) {
-        String answer = answer(world, cancel);
+    private void cancel(World world, Operation.Cancel cancel) {
+        String answer = answerToCancel(world);
         world.trace.add(0, () -> cancel, () -> answer);
-        if (world.job.state == RefundState.READY && answer.equals("cancelled")) {
-            PeopleSteps.cancelled(world);
+        if (world.job.state == RefundState.READY && answer.equals("Cancelled")) {
+            people.cancelled(world);
         }
     }
 
-    private static String answer(World world, Operation.Cancel cancel) {
+    private static String answerToCancel(World world) {
         boolean sent = world.everSent();
-        boolean stands = world.job.state == RefundState.READY && world.job.attempt == cancel.attempt();
+        boolean stands = world.job.state == RefundState.READY;
         return switch (world.job.state) {
-            case CANCELLED -> "cancelled";
-            case SUCCEEDED, FAILED, RETURNED -> "closed";
-            case READY, RUNNING, MANUAL_REVIEW -> sent ? "already begun" : stands ? "cancelled" : "in progress";
+            case CANCELLED -> "Cancelled";
+            case SUCCEEDED, FAILED, RETURNED -> "Closed";
+            case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : stands ? "Cancelled" : "InProgress";
         };
     }
 }

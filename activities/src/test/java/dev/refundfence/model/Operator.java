@@ -16,6 +16,11 @@ final class Operator {
     /** The provider had the money moved and did not show it: no protocol corrects what a person was shown. */
     boolean misled;
 
+    /** It showed the refund under a second id. */
+    boolean sawAnew;
+    /** A hint of failure was stored before, so what the provider showed is newer. */
+    boolean sawHint;
+
     int acts;
     /** A release was made in good faith on what the provider did not show. */
     boolean releasedMisled;
@@ -28,6 +33,8 @@ final class Operator {
         sawMoney = codec.flag(sawMoney);
         sawNothing = codec.flag(sawNothing);
         misled = codec.flag(misled);
+        sawAnew = codec.flag(sawAnew);
+        sawHint = codec.flag(sawHint);
         acts = codec.bits(acts, 2);
         releasedMisled = codec.flag(releasedMisled);
     }
@@ -40,5 +47,7 @@ final class Operator {
         sawMoney = false;
         sawNothing = false;
         misled = false;
+        sawAnew = false;
+        sawHint = false;
     }
 }

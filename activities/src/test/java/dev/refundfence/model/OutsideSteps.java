@@ -15,6 +15,7 @@ final class OutsideSteps {
 
     void offer(World world, Choices<World> choices) {
         time(world, choices);
+        waits(world, choices);
         wire(world, choices);
         refund(world, choices);
         events(world, choices);
@@ -22,10 +23,7 @@ final class OutsideSteps {
 
     private void time(World world, Choices<World> choices) {
         Job job = world.job;
-        Row newest = world.rows[job.attempt];
-        boolean leased = job.state == RefundState.RUNNING
-                || (newest.kind == Kind.VERIFY && newest.ended == Resolve.NOTHING && job.attempt > 0);
-        if (leased && !job.leaseOver) {
+        if (job.claimId != 0 && !job.leaseOver) {
             choices.step(() -> "the lease passes", next -> {
                 passes(next, Time.LEASE);
                 next.job.leaseOver = true;
@@ -50,6 +48,24 @@ final class OutsideSteps {
                 next.job.keyAge = 2;
                 next.provider.forgetKey();
                 stall(next);
+            });
+        }
+    }
+
+    private static void waits(World world, Choices<World> choices) {
+        Job job = world.job;
+        if (job.claimId != 0 && !job.claimOld && !job.leaseOver && !world.rows[job.attempt].called) {
+            choices.fault(Fault.OLD_CLAIM, () -> "the claim grows too old for its call", next -> {
+                passes(next, Time.CLAIM);
+                next.job.claimOld = true;
+            });
+        }
+        if (job.notBefore || job.retryAfter) {
+            choices.step(() -> "the Retry-After passes", next -> {
+                passes(next, Time.RETRY_AFTER);
+                next.job.notBefore = false;
+                next.job.retryAfter = false;
+                next.job.due = next.job.due == Due.NEVER ? Due.NEVER : Due.NOW;
             });
         }
     }
@@ -147,11 +163,12 @@ final class OutsideSteps {
         }
     }
 
-    /** One transaction: the observation and its unread row. */
+    /** One transaction: the observation and its effect. */
     void arrives(World world, Event event) {
         world.trace.add(World.OUTSIDE, () -> new Operation.Tell(event), () -> "stored");
         world.events |= event.bit();
-        world.unread |= event.bit();
+        world.noteProof(event.bit());
+        new EvidenceRule(setting).arrived(world, event.bit());
         boolean open = !world.job.state.isClosed();
         if (event == Event.SUCCESS_PROOF && open && !setting.keeps(Guard.EVENTS_THROUGH_THE_FENCE)) {
             world.job.state = RefundState.SUCCEEDED;

@@ -90,7 +90,14 @@ final class PairModel implements Model<Pair> {
         int shown = firstNotOwnedByOther(pair, j);
         boolean couldBeOthers = mayOwnMore(pair, 1 - j) && setting.keeps(Guard.EQUAL_AMOUNTS_ARE_AMBIGUOUS);
         String listing = " lists the payment's refunds and ";
-        if (shown == 0) {
+        if (shown == 0 && pair.refundsMade() > 0) {
+            // Without the guard the unique key refuses each try to complete, and nothing changes.
+            if (setting.keeps(Guard.OWNED_ID_IS_AMBIGUOUS)) {
+                choices.step(
+                        () -> refund(j) + listing + "finds one that the other has booked: review",
+                        next -> next.stage[j] = Stage.REVIEW);
+            }
+        } else if (shown == 0) {
             choices.step(
                     () -> refund(j) + listing + "finds none of its amount: review",
                     next -> next.stage[j] = Stage.REVIEW);

@@ -27,20 +27,27 @@ final class PeopleSteps {
         }
     }
 
-    /** One statement checks the state, the attempt and that no send was ever begun. */
+    /** Checks under the lock that it is ready and that no send was ever begun. */
     private void cancel(World world, Choices<World> choices) {
         boolean unsent = !world.everSent() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
         if (world.job.state == RefundState.READY && unsent) {
             choices.fault(Fault.CANCEL, () -> "the customer cancels the ready refund", next -> {
-                next.trace.add(World.OUTSIDE, () -> new Operation.Cancel(next.job.attempt), () -> "cancelled");
+                next.trace.add(World.OUTSIDE, Operation.Cancel::new, () -> "Cancelled");
                 cancelled(next);
             });
         }
     }
 
-    static void cancelled(World world) {
-        world.job.state = RefundState.CANCELLED;
+    void cancelled(World world) {
+        world.job.enter(RefundState.CANCELLED);
         world.job.reserved = 0;
+        leaveUnread(world, world.unread);
+    }
+
+    private void leaveUnread(World world, int left) {
+        if (setting.keeps(Guard.EVERY_WRITE_APPLIES_EVIDENCE)) {
+            new EvidenceRule(setting).leaveUnread(world, left);
+        }
     }
 
     private static String sight(World world) {
@@ -66,6 +73,8 @@ final class PeopleSteps {
         operator.sawMoney = shown == Refund.DONE;
         operator.sawNothing = shown != Refund.DONE && shown != Refund.PENDING;
         operator.misled = world.provider.hidden;
+        operator.sawAnew = world.provider.anew;
+        operator.sawHint = Evidence.stored(world).has(Event.FAILURE_HINT);
     }
 
     /** Acts that the database refuses are no steps: they change nothing. */
@@ -76,9 +85,9 @@ final class PeopleSteps {
         }
         boolean review = world.operator.seen == RefundState.MANUAL_REVIEW;
         if (world.operator.sawMoney && (review || isProven(world))) {
-            choices.fault(Fault.OPERATOR, () -> "the operator confirms: succeeded", PeopleSteps::confirmSucceeded);
+            choices.fault(Fault.OPERATOR, () -> "the operator confirms: succeeded", this::confirmSucceeded);
         } else if (!world.operator.sawMoney && review && mayRelease(world)) {
-            choices.fault(Fault.OPERATOR, () -> "the operator confirms: nothing moved", PeopleSteps::release);
+            choices.fault(Fault.OPERATOR, () -> "the operator confirms: nothing moved", this::release);
             if (world.openSends() == 0
                     || world.isRefusedForNow(setting)
                     || (setting.contract().mayResend && world.job.keyAge == 0)) {
@@ -105,8 +114,9 @@ final class PeopleSteps {
     }
 
     /** A failure was a proof too: a person's word alone does not outweigh it. */
-    static boolean isProven(World world) {
-        return Evidence.stored(world).succeeded();
+    private static boolean isProven(World world) {
+        Evidence all = Evidence.stored(world);
+        return world.operator.sawAnew ? all.succeededAnew() : all.succeededFirst() && !all.failed();
     }
 
     private boolean mayRelease(World world) {
@@ -115,21 +125,25 @@ final class PeopleSteps {
     }
 
     /** A person's word that nothing moved. It may be wrong through no fault of ours; then the alert comes with the evidence. */
-    private static void release(World world) {
+    private void release(World world) {
         judge(world);
         world.operator.releasedMisled = world.operator.misled;
         acts(world, Resolution.CONFIRM_NOTHING_MOVED);
     }
 
     /** Needs no wait: what a person has seen at the provider has happened. */
-    private static void confirmSucceeded(World world) {
+    private void confirmSucceeded(World world) {
         if (!isFenceTrue(world)) {
             world.breaches(Breach.OLD_FENCE);
         }
+        boolean sawHint = world.operator.sawHint;
         acts(world, Resolution.CONFIRM_SUCCEEDED);
+        if (!sawHint && EvidenceRule.isBounceForgotten(world)) {
+            world.breaches(Breach.BOUNCE_FORGOTTEN);
+        }
     }
 
-    private static void resume(World world, Resolution resolution) {
+    private void resume(World world, Resolution resolution) {
         if (resolution == Resolution.SEND_AGAIN) {
             judge(world);
         } else if (!isFenceTrue(world)) {
@@ -138,33 +152,38 @@ final class PeopleSteps {
         acts(world, resolution);
     }
 
-    private static void acts(World world, Resolution resolution) {
+    private void acts(World world, Resolution resolution) {
         Operation.Look look = new Operation.Look(world.operator.seen, world.operator.attempt);
-        world.trace.add(World.OUTSIDE, () -> new Operation.Resolving(look, resolution), () -> "applied");
-        apply(world, resolution);
+        Operation.Resolving resolving = new Operation.Resolving(look, resolution, world.operator.sawAnew);
+        world.trace.add(World.OUTSIDE, () -> resolving, () -> "applied");
+        apply(world, resolving);
         world.operator.turnsAway();
     }
 
-    static void apply(World world, Resolution resolution) {
-        switch (resolution) {
+    void apply(World world, Operation.Resolving resolving) {
+        Job job = world.job;
+        boolean hintsComeBack = job.state == RefundState.FAILED && setting.keeps(Guard.HINTS_COME_BACK_AFTER_FAILURE);
+        // Somebody may be looking up the failure that is overruled here.
+        world.endClaim(resolving.resolution().word());
+        switch (resolving.resolution()) {
             case CONFIRM_SUCCEEDED -> {
-                world.job.state = RefundState.SUCCEEDED;
-                Write.book(world.job);
-                // It may have been a failure that somebody was verifying.
-                world.endOpen(Resolve.COMPLETE);
+                job.enter(RefundState.SUCCEEDED);
+                job.bookedAnew = resolving.anew();
+                job.alerted = false;
+                Write.book(job);
             }
             case CONFIRM_NOTHING_MOVED -> {
-                world.job.state = RefundState.FAILED;
-                world.job.reserved = 0;
+                job.enter(RefundState.FAILED);
+                job.reserved = 0;
             }
             case DISMISS -> throw new IllegalArgumentException("dismiss changes nothing that the model has");
             case LOOK_UP_AGAIN, SEND_AGAIN -> {
-                world.job.state = RefundState.READY;
-                world.job.next = resolution == Resolution.SEND_AGAIN ? Kind.SEND : Kind.RECONCILE;
+                job.enter(RefundState.READY);
+                job.next = resolving.resolution() == Resolution.SEND_AGAIN ? Kind.SEND : Kind.RECONCILE;
+                job.retryAfter = false;
             }
         }
-        world.job.claimId = 0;
-        world.job.waits = false;
+        leaveUnread(world, world.unread | (hintsComeBack ? world.events & EvidenceRule.HINTS : 0));
     }
 
     private static void judge(World world) {

@@ -11,6 +11,7 @@ final class RefundModel implements Model<World> {
     private final CopySteps copies;
     private final OutsideSteps outside;
     private final PeopleSteps people;
+    private final SweepSteps sweep;
 
     RefundModel(Setting setting) {
         claims = new ClaimSteps(setting);
@@ -19,6 +20,7 @@ final class RefundModel implements Model<World> {
         copies = new CopySteps(setting);
         outside = new OutsideSteps(setting);
         people = new PeopleSteps(setting);
+        sweep = new SweepSteps(setting);
     }
 
     @Override
@@ -48,7 +50,8 @@ final class RefundModel implements Model<World> {
         if (session == World.OUTSIDE) {
             outside.offer(world, choices);
             people.offer(world, choices);
-        } else {
+            sweep.offer(world, choices);
+        } else if (world.run.takesSteps()) {
             writes.offer(world, session, choices);
             calls.offer(world, session, choices);
             claims.offer(world, session, choices);
@@ -90,8 +93,9 @@ final class RefundModel implements Model<World> {
         if (!moved || world.job.businessRows != 1 || world.job.refunded() != 1) {
             return Breach.BOOKED_WRONG;
         }
-        Evidence read = Evidence.read(world);
-        return read.failed() && !read.succeededAnew() ? Breach.CONTRADICTED : Breach.NONE;
+        return Evidence.read(world).failed() && !world.job.bookedAnew && !world.job.alerted
+                ? Breach.CONTRADICTED
+                : Breach.NONE;
     }
 
     /** Unless a person was shown the contrary, or the alert about it is open. */
@@ -109,6 +113,6 @@ final class RefundModel implements Model<World> {
     @Override
     public boolean isAtRest(World world) {
         boolean ended = world.job.state.isClosed() || world.job.state == RefundState.MANUAL_REVIEW;
-        return ended && world.unread == 0;
+        return ended && world.unread == 0 && world.job.due == Due.NEVER;
     }
 }

@@ -1,31 +1,28 @@
 package dev.refundfence.model;
 
-/** A decision, as a worker carries it to its write, and as {@code refund_attempts.ended_as} keeps it. */
+/** What a holder's write decides. */
 public enum Resolve {
-    NOTHING("nothing"),
-    COMPLETE("complete"),
-    SEND_NEXT("reschedule send"),
-    LOOK_UP_NEXT("reschedule reconcile"),
-    FAIL("fail"),
-    REVIEW("move to review"),
-    /** A booked success came back. */
-    RETURN("mark returned"),
-    /** A closed refund's evidence was read and changes nothing. */
-    WEIGH("delete the evidence that it weighed"),
-    /** A refund booked as failed has succeeded: a person is told. */
-    ALERT("raise the alert succeeded_after_failed"),
-    /** A verify's look-up did not confirm the hint: it stays for the next look-up. */
-    KEEP("keep the hint for the next look-up");
+    COMPLETE("complete", "completed"),
+    SEND_NEXT("reschedule send", "rescheduled"),
+    LOOK_UP_NEXT("reschedule reconcile", "rescheduled"),
+    FAIL("fail", "failed"),
+    REVIEW("move to review", "review"),
+    // The rest are for closed refunds.
+    RETURN("mark returned", "returned"),
+    AGREE("the look-up agrees with the books", "refuted"),
+    ALERT("raise the alert succeeded_after_failed", "confirmed"),
+    PAID_TWICE("raise the alert paid_twice", "paid_twice"),
+    ASK_LATER("ask again later", "unconfirmed"),
+    GIVE_UP("raise the alert late_evidence_unconfirmed", "late_evidence_unconfirmed");
 
     static final Resolve[] ALL = values();
+
     final String words;
+    /** As in {@code refund_attempts.ended_as}. */
+    final String endedAs;
 
-    Resolve(String words) {
+    Resolve(String words, String endedAs) {
         this.words = words;
-    }
-
-    /** What {@code ended_as} tells of it: two kinds of rescheduling are one. */
-    Resolve ending() {
-        return this == SEND_NEXT ? LOOK_UP_NEXT : this;
+        this.endedAs = endedAs;
     }
 }

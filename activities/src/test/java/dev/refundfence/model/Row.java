@@ -9,7 +9,12 @@ final class Row {
     boolean landed;
 
     Answer heard = Answer.NONE;
-    Resolve ended = Resolve.NOTHING;
+    /** Begin-call refused for a reason that only a look-up or the evidence can settle. */
+    boolean needsLookUp;
+    /** By a write; a claim that was taken over never ends so. */
+    boolean ended;
+    /** Only scripts ask, so a packed state does not keep it. */
+    String endedAs = "";
 
     void code(Codec codec) {
         claimId = codec.bits(claimId, 3);
@@ -17,7 +22,8 @@ final class Row {
         called = codec.flag(called);
         landed = codec.flag(landed);
         heard = codec.word(heard, Answer.ALL);
-        ended = codec.word(ended, Resolve.ALL);
+        needsLookUp = codec.flag(needsLookUp);
+        ended = codec.flag(ended);
     }
 
     void clear() {
@@ -26,11 +32,23 @@ final class Row {
         called = false;
         landed = false;
         heard = Answer.NONE;
-        ended = Resolve.NOTHING;
+        needsLookUp = false;
+        ended = false;
     }
 
     /** A begun send that is not known never to have reached the provider. */
     boolean isOpenSend() {
-        return kind == Kind.SEND && called && heard != Answer.NOT_SENT;
+        return kind == Kind.SEND && called && !heard.isUnsent();
+    }
+
+    /** What its call came to, as {@code RefundHistory.lastOutcome} reads it. */
+    Answer outcome() {
+        if (!called) {
+            return needsLookUp ? Answer.UNKNOWN : Answer.NOT_SENT;
+        }
+        if (heard.isUnsent()) {
+            return Answer.NOT_SENT;
+        }
+        return heard == Answer.NONE ? Answer.UNKNOWN : heard;
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 record Setting(Contract contract, EnumSet<Fault> faults, EnumSet<Guard> removed, int claims) {
 
-    private static final int USUAL_CLAIMS = 3;
+    static final int USUAL_CLAIMS = 3;
 
     static Setting of(Contract contract, Set<Fault> faults) {
         EnumSet<Fault> mixed = EnumSet.noneOf(Fault.class);

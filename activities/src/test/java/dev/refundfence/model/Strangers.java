@@ -17,51 +17,27 @@ record Strangers(Random random, World world) {
     }
 
     private Operation anything() {
-        return switch (random.nextInt(8)) {
-            case 0 -> begin();
-            case 1, 2 -> write();
-            case 3 -> new Operation.Cancel(attempt());
+        return switch (random.nextInt(6)) {
+            case 0 -> new Operation.Begin(holder());
+            case 1, 2 -> write(holder());
+            case 3 -> new Operation.Cancel();
             case 4 -> resolving(state());
-            case 5 -> lateWrite();
-            case 6 ->
-                new Operation.Wake(
-                        new Operation.Look(RefundState.MANUAL_REVIEW, attempt()), random.nextBoolean(), world.unread);
-            default -> new Operation.Claim(world.freshClaimId(), one(Kind.ALL));
+            default -> new Operation.Claim(world.freshClaimId());
         };
     }
 
     private Operation resolving(RefundState seen) {
         return new Operation.Resolving(
                 new Operation.Look(seen, nearly()),
-                one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)));
-    }
-
-    private Operation begin() {
-        Operation.Holder holder = holder();
-        // A claim that weighs has no call to begin, and its code is never asked for one.
-        return holder.kind() == Kind.WEIGH ? write(holder) : new Operation.Begin(holder);
-    }
-
-    private Operation write() {
-        return write(holder());
+                one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)),
+                false);
     }
 
     private Operation write(Operation.Holder holder) {
         Resolve resolve = holder.kind() == Kind.VERIFY
-                ? one(Resolve.RETURN, Resolve.ALERT, Resolve.KEEP, Resolve.WEIGH)
+                ? one(Resolve.RETURN, Resolve.ALERT, Resolve.ASK_LATER, Resolve.GIVE_UP)
                 : one(Resolve.COMPLETE, Resolve.SEND_NEXT, Resolve.LOOK_UP_NEXT, Resolve.FAIL, Resolve.REVIEW);
-        return new Operation.Write(holder, resolve, random.nextBoolean(), random.nextBoolean() ? world.unread : 0);
-    }
-
-    private Operation lateWrite() {
-        return random.nextBoolean()
-                ? new Operation.LateWrite(
-                        new Operation.Look(RefundState.SUCCEEDED, attempt()), Resolve.RETURN, world.unread)
-                : new Operation.LateWrite(
-                        new Operation.Look(
-                                one(RefundState.SUCCEEDED, RefundState.FAILED, RefundState.RETURNED), attempt()),
-                        Resolve.WEIGH,
-                        world.unread);
+        return new Operation.Write(holder, resolve);
     }
 
     private Operation.Holder holder() {
@@ -69,7 +45,7 @@ record Strangers(Random random, World world) {
         int whose = random.nextBoolean() ? attempt : 1 + random.nextInt(World.ATTEMPTS);
         int claim = world.rows[whose].claimId;
         Kind kind = attempt <= world.job.attempt ? world.rows[attempt].kind : Kind.SEND;
-        return new Operation.Holder(attempt, claim == 0 ? FOREIGN : claim, kind, state());
+        return new Operation.Holder(attempt, claim == 0 ? FOREIGN : claim, kind);
     }
 
     /** Mostly the newest attempt. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class Walk {
     private static final int STEPS = 70;
     private static final Set<Fault> OF_THE_THIRD = Set.of(Fault.WEBHOOK, Fault.HINT, Fault.OPERATOR, Fault.CANCEL);
-    private static final EnumSet<Fault> RARE = EnumSet.of(Fault.CRASH, Fault.CANCEL, Fault.COPY, Fault.FORGET);
+    private static final EnumSet<Fault> RARE =
+            EnumSet.of(Fault.CRASH, Fault.CANCEL, Fault.COPY, Fault.FORGET, Fault.OLD_CLAIM);
 
     private final long seed;
     private final Random random;
@@ -60,6 +61,8 @@ final class Walk {
                 some.add(fault);
             }
         }
+        // They only hold a story up, and ask nothing of the database.
+        some.removeAll(Set.of(Fault.LOST_WAKE_UP, Fault.STUCK_WORKER));
         return some;
     }
 
@@ -70,7 +73,7 @@ final class Walk {
     Script story() {
         for (int step = 0; step < STEPS; step++) {
             walk();
-            if (random.nextInt(4) == 0 || isReviewWithNews()) {
+            if (random.nextInt(4) == 0) {
                 intrude();
             }
         }
@@ -132,7 +135,7 @@ final class Walk {
         write(words);
         for (int i = 0; i < calling.length; i++) {
             Worker worker = world.workers[i];
-            if (calling[i] && worker.phase == Worker.Phase.TO_DECIDE && random.nextBoolean()) {
+            if (calling[i] && worker.phase == Worker.Phase.TO_WRITE && random.nextBoolean()) {
                 Operation silence = new Operation.Hear(worker.holder(), Answer.UNKNOWN);
                 late(i, silence, "and keeps its silence in mind");
             }
@@ -195,22 +198,20 @@ final class Walk {
 
     private @Nullable Operation inVain() {
         Operation operation = new Strangers(random, world).any();
-        return changes(operation) && !isTurnedIntoLookUp(operation) ? null : operation;
+        return changes(operation) ? null : operation;
     }
 
     private boolean changes(Operation operation) {
-        if (operation instanceof Operation.Claim claim && Doors.give(world, claim)) {
+        if (operation instanceof Operation.Claim claim && ClaimSteps.isGiven(world, claim.claim())) {
             return true;
         }
-        return !Standing.of(after(operation)).equals(Standing.of(world));
-    }
-
-    /** Whatever a stranger wants: where the row's own record speaks against it, the provider is asked, which is never wrong. */
-    private boolean isTurnedIntoLookUp(Operation operation) {
-        if (!(operation instanceof Operation.Write write) || write.resolve() == Resolve.LOOK_UP_NEXT) {
-            return false;
+        // Even a refusal is stored with the claim.
+        if (operation instanceof Operation.Begin begin
+                && begin.holder().claim() == world.job.claimId
+                && begin.holder().attempt() == world.job.attempt) {
+            return !world.rows[world.job.attempt].called;
         }
-        return after(operation).rows[write.holder().attempt()].ended == Resolve.LOOK_UP_NEXT;
+        return !Standing.of(after(operation)).equals(Standing.of(world));
     }
 
     private World after(Operation operation) {
@@ -299,10 +300,6 @@ final class Walk {
         return step.fault() == Fault.WEBHOOK || step.words().get().startsWith("max_in_flight passes");
     }
 
-    private boolean isReviewWithNews() {
-        return world.job.state == RefundState.MANUAL_REVIEW && world.unread != 0;
-    }
-
     private boolean isToSend(int i) {
         return world.workers[i].phase == Worker.Phase.HOLDING && world.workers[i].kind == Kind.SEND;
     }
@@ -310,7 +307,7 @@ final class Walk {
     /** What ends a story early, takes a holder its claim or comes only once. */
     private boolean isUntimely(Step step) {
         boolean early = step.fault() == Fault.HINT && !world.job.state.isClosed();
-        return early || RARE.contains(step.fault()) || step.words().get().startsWith("the lease passes");
+        return early || RARE.contains(step.fault()) || step.words().get().matches("the (lease|Retry-After) passes");
     }
 
     private List<Step> steps(Consumer<Choices<World>> offer) {

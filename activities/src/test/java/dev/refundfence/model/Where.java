@@ -10,15 +10,16 @@ import java.util.Set;
  * @param contract what the provider promises there
  * @param faults what goes wrong there
  * @param captured 0 for one refund; else two refunds of one payment, and for how many of them it has room
+ * @param claims how many claims may be given
  */
-record Where(Contract contract, Set<Fault> faults, int captured) {
+record Where(Contract contract, Set<Fault> faults, int captured, int claims) {
 
     static Where one(Contract contract, Fault... faults) {
-        return new Where(contract, setOf(faults), 0);
+        return new Where(contract, setOf(faults), 0, Setting.USUAL_CLAIMS);
     }
 
     static Where two(int captured, Fault... faults) {
-        return new Where(Contract.NO_PROMISE, setOf(faults), captured);
+        return new Where(Contract.NO_PROMISE, setOf(faults), captured, Setting.USUAL_CLAIMS);
     }
 
     private static Set<Fault> setOf(Fault... faults) {
@@ -28,6 +29,10 @@ record Where(Contract contract, Set<Fault> faults, int captured) {
     }
 
     Setting setting() {
-        return Setting.of(contract, faults);
+        return Setting.of(contract, faults).withClaims(claims);
+    }
+
+    Where withClaims(int bound) {
+        return new Where(contract, faults, captured, bound);
     }
 }

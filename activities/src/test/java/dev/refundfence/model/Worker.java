@@ -8,7 +8,7 @@ final class Worker {
     /** The next thing that it does. */
     enum Phase {
         IDLE,
-        /** Its claim's COMMIT was not answered. */
+        /** Has a claim id and must ask with it again: its COMMIT was not answered, or its workflow task runs again. */
         UNCERTAIN,
         /** Holds a claim and has not asked to begin the call. */
         HOLDING,
@@ -16,8 +16,9 @@ final class Worker {
         CALLING,
         /** Heard the answer and has not stored it. */
         HEARD,
-        TO_DECIDE,
         TO_WRITE,
+        /** Has read the evidence and waits for the lock: only without that guard. */
+        TO_LOCK,
         /** Wrote the first half of a completion that is not one transaction: only without that guard. */
         TO_BOOK
     }
@@ -32,14 +33,12 @@ final class Worker {
     int claimId;
     Kind kind = Kind.SEND;
     Answer answer = Answer.NONE;
-    Resolve resolve = Resolve.NOTHING;
-    int weighed;
+    /** What it decided before it had the lock, and on which unread evidence. */
+    Resolve resolve = Resolve.COMPLETE;
+
+    int judged;
     /** More than the slack has passed since begin-call: it sends nothing any more. */
     boolean stalled;
-    /** Weighs a closed refund's evidence without a claim. */
-    boolean unclaimed;
-    /** The closed state that a verify or a weighing is about. */
-    RefundState seen = RefundState.READY;
 
     void code(Codec codec) {
         phase = codec.word(phase, PHASES);
@@ -52,10 +51,8 @@ final class Worker {
         kind = codec.word(kind, Kind.ALL);
         answer = codec.word(answer, Answer.ALL);
         resolve = codec.word(resolve, Resolve.ALL);
-        weighed = codec.bits(weighed, World.ATTEMPTS + Event.ALL.length);
+        judged = codec.bits(judged, World.ATTEMPTS + Event.ALL.length);
         stalled = codec.flag(stalled);
-        unclaimed = codec.flag(unclaimed);
-        seen = codec.word(seen, STATES);
     }
 
     /** All fields as one number, by which two workers are put into order. */
@@ -72,10 +69,8 @@ final class Worker {
         kind = other.kind;
         answer = other.answer;
         resolve = other.resolve;
-        weighed = other.weighed;
+        judged = other.judged;
         stalled = other.stalled;
-        unclaimed = other.unclaimed;
-        seen = other.seen;
     }
 
     void forget() {
@@ -91,26 +86,28 @@ final class Worker {
     }
 
     Operation.Holder holder() {
-        return new Operation.Holder(attempt, claimId, kind, seen);
+        return new Operation.Holder(attempt, claimId, kind);
     }
 
-    /** As a second copy of the activity that calls: it knows its fence and nothing that was heard. */
+    /** Its workflow task runs from the beginning, and makes the same claim id. */
     void startsAgain() {
-        RefundState verified = seen;
         holds(attempt, claimId, kind);
-        seen = verified;
+        phase = Phase.UNCERTAIN;
     }
 
     /** What the provider said must be stored before anything acts on it; a silence has nothing to store. */
     void hears(Answer heard) {
-        answer = heard;
-        stalled = false;
-        phase = heard.isHeard() || heard == Answer.NOT_SENT ? Phase.HEARD : Phase.TO_DECIDE;
+        goesToWrite();
+        if (heard != Answer.UNKNOWN) {
+            answer = heard;
+            phase = Phase.HEARD;
+        }
     }
 
-    void decidesOn(Answer given) {
-        answer = given;
+    /** The write is told nothing but the fence. */
+    void goesToWrite() {
+        answer = Answer.NONE;
         stalled = false;
-        phase = Phase.TO_DECIDE;
+        phase = Phase.TO_WRITE;
     }
 }

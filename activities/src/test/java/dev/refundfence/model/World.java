@@ -1,7 +1,5 @@
 package dev.refundfence.model;
 
-import dev.refundfence.refund.RefundState;
-
 /**
  * One state of everything: the database, two workers, the provider with its wire, the person. Mutable while a step is taken, a few
  * words of bits while it waits to be explored.
@@ -24,6 +22,10 @@ final class World {
     final Provider provider = new Provider();
     final Operator operator = new Operator();
     int copies;
+    SweepSteps.Run run = SweepSteps.Run.AWAKE;
+    /** No failure of the first refund was stored after its success. Only scripts ask, so a packed state does not keep it. */
+    boolean successIsNewest;
+
     Breach breach = Breach.NONE;
     Trace trace = Trace.NONE;
 
@@ -58,8 +60,10 @@ final class World {
         code(codec);
         World copy = new World();
         copy.read(codec, codec.words().clone(), 0);
-        copy.job.waits = job.waits;
-        copy.job.reopened = job.reopened;
+        copy.successIsNewest = successIsNewest;
+        for (int attempt = 1; attempt <= job.attempt; attempt++) {
+            copy.rows[attempt].endedAs = rows[attempt].endedAs;
+        }
         return copy;
     }
 
@@ -79,6 +83,7 @@ final class World {
         provider.code(codec);
         operator.code(codec);
         copies = codec.bits(copies, 2);
+        run = codec.word(run, SweepSteps.Run.ALL);
         breach = codec.word(breach, Breach.ALL);
     }
 
@@ -111,29 +116,28 @@ final class World {
         return false;
     }
 
-    /** The fence of a claim, as begin-call and every write check it. */
+    /** The truth, whatever a fence says. */
     boolean isNewestHolder(Worker worker) {
-        return worker.kind == Kind.VERIFY ? isNewestVerify(worker) : isRunningUnder(worker);
-    }
-
-    private boolean isRunningUnder(Worker worker) {
-        return job.state == RefundState.RUNNING && job.attempt == worker.attempt && job.claimId == worker.claimId;
-    }
-
-    /** The closed state is the one that was verified: a refund that was returned meanwhile is closed too. */
-    private boolean isNewestVerify(Worker worker) {
         Row row = rows[worker.attempt];
-        return job.state == worker.seen
-                && job.attempt == worker.attempt
-                && row.claimId == worker.claimId
-                && row.ended == Resolve.NOTHING;
+        return job.attempt == worker.attempt && row.claimId == worker.claimId && !row.ended;
     }
 
-    /** Whoever moves a closed refund ends the newest claim, if it still verifies. */
-    void endOpen(Resolve resolve) {
-        Row newest = rows[job.attempt];
-        if (newest.ended == Resolve.NOTHING) {
-            newest.ended = resolve;
+    /** The fence, as begin-call and the write check it. */
+    boolean fenceHolds(Setting setting, Worker worker) {
+        return job.claimId == worker.claimId
+                && (job.attempt == worker.attempt || !setting.keeps(Guard.ATTEMPT_BESIDE_CLAIM_ID));
+    }
+
+    /** Ends the claim that holds the refund, if one does. */
+    void endClaim(String endedAs) {
+        if (job.claimId != 0) {
+            Row row = rows[job.attempt];
+            row.ended = true;
+            row.endedAs = endedAs;
+            row.needsLookUp = false;
+            job.claimId = 0;
+            job.leaseOver = false;
+            job.claimOld = false;
         }
     }
 
@@ -147,18 +151,24 @@ final class World {
     /** An unused number stands for a new random claim id. */
     int freshClaimId() {
         int id = 1;
-        while (isClaimIdKnown(id)) {
+        while (wasGiven(id) || workers[0].claimId == id || workers[1].claimId == id) {
             id++;
         }
         return id;
     }
 
-    private boolean isClaimIdKnown(int id) {
+    boolean wasGiven(int id) {
         for (Row row : rows) {
             if (row.claimId == id) {
                 return true;
             }
         }
-        return workers[0].claimId == id || workers[1].claimId == id;
+        return false;
+    }
+
+    /** Notes the order in which proofs about the provider's first refund are stored. */
+    void noteProof(int bit) {
+        Evidence piece = Evidence.of(this, bit);
+        successIsNewest = piece.succeededFirst() || (successIsNewest && !piece.failed());
     }
 }

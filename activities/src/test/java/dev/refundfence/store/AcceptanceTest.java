@@ -44,9 +44,9 @@ class AcceptanceTest {
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         Accepted accepted = (Accepted) store.acceptances.accept(request);
         assertThat(accepted.refund().provider()).isEqualTo("ledger");
-        assertThat(accepted.refund().status().state()).isEqualTo(RefundState.READY);
-        assertThat(accepted.refund().status().dueIn()).isEqualTo(Duration.ZERO);
-        long job = accepted.refund().status().jobId();
+        assertThat(accepted.refund().state()).isEqualTo(RefundState.READY);
+        assertThat(accepted.refund().dueIn()).isEqualTo(Duration.ZERO);
+        long job = accepted.refund().jobId();
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
         assertThat(store.rows.causes(job)).containsExactly("accepted");
         assertThat(store.rows.events(job)).containsExactly("refund.accepted");
@@ -59,8 +59,8 @@ class AcceptanceTest {
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         Accepted first = (Accepted) store.acceptances.accept(request);
         AlreadyAccepted again = (AlreadyAccepted) store.acceptances.accept(request);
-        long job = first.refund().status().jobId();
-        assertThat(again.refund().status().jobId()).isEqualTo(job);
+        long job = first.refund().jobId();
+        assertThat(again.refund().jobId()).isEqualTo(job);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
 
@@ -69,8 +69,7 @@ class AcceptanceTest {
         String payment = store.payment();
         RefundRequest first = with(StoreFixture.request("k-labels", payment, eur(1_500)), "broken", "red");
         RefundRequest other = with(StoreFixture.request("k-labels", payment, eur(1_500)), "late", "blue");
-        long job =
-                ((Accepted) store.acceptances.accept(first)).refund().status().jobId();
+        long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
         assertThat(store.acceptances.accept(other)).isInstanceOf(AlreadyAccepted.class);
         assertThat(store.rows.job(job).getReason()).isEqualTo("broken");
         assertThat(store.rows.job(job).getMetadata()).contains("colour", "red");
@@ -79,8 +78,7 @@ class AcceptanceTest {
     @Test
     void outgoing_event_holds_neither_the_reason_nor_the_labels() {
         RefundRequest request = with(StoreFixture.request(store.payment(), 1_500), "for Ms Miller", "secret");
-        long job =
-                ((Accepted) store.acceptances.accept(request)).refund().status().jobId();
+        long job = ((Accepted) store.acceptances.accept(request)).refund().jobId();
         String payload = store.transactions.read(sql ->
                 sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.JOB_ID.eq(job)).getPayload());
         assertThat(payload)
@@ -93,8 +91,7 @@ class AcceptanceTest {
     void same_key_with_another_amount_is_a_conflict_and_stores_nothing() {
         String payment = store.payment();
         RefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
-        long job =
-                ((Accepted) store.acceptances.accept(first)).refund().status().jobId();
+        long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
         RefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
         assertThat(store.acceptances.accept(other)).isEqualTo(new Conflict(first.hash(), other.hash()));
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);

@@ -4,7 +4,6 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -37,10 +36,10 @@ class BacklogTest {
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Rows counters = new Rows(new Transactions(one));
             long before = counters.rowsRead();
-            assertThat(new Sweeps(new Transactions(one)).overdue(20, Duration.ofSeconds(30)))
+            assertThat(new Sweeps(new Transactions(one), StoreFixture::account).overdue(20, Duration.ofSeconds(30)))
                     .hasSize(20)
-                    .extracting(RefundRequest::key)
-                    .contains(StoredRefund.key(store.rows.job(lost)));
+                    .extracting(overdue -> overdue.refund().key())
+                    .contains(store.rows.key(lost));
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }
     }

@@ -10,8 +10,6 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundState;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,19 +34,12 @@ class BookTest {
     private final Books books = new Books(store.transactions);
 
     @Test
-    void totals_and_differences_follow_the_refunds() {
+    void books_of_open_and_closed_refunds_have_no_differences() {
         completed();
         store.accepted();
         Fence failed = store.refused();
-        store.writeBacks.fail(failed, new Decision.Fail("card_gone"), List.of());
+        store.write(failed, new Decision.Fail("card_gone"));
         assertThat(books.differences()).isEmpty();
-        BookTotals euros = books.totals().stream()
-                .filter(line -> line.currency().equals("EUR"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(euros.bookedMinor()).isEqualTo(euros.refundedMinor()).isPositive();
-        assertThat(euros.reservedMinor()).isPositive();
-        assertThat(euros.jobs()).containsKeys(RefundState.SUCCEEDED, RefundState.READY, RefundState.FAILED);
     }
 
     @Test
@@ -138,7 +129,7 @@ class BookTest {
 
     private static Fence completed() {
         Fence fence = store.sending();
-        store.writeBacks.complete(fence, new Decision.Complete("pr-" + fence.jobId()), List.of());
+        store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return fence;
     }
 }

@@ -74,7 +74,7 @@ class DisputesAndOrphansTest {
         long open = orphan("re_open", "succeeded");
         orphan("re_void", "pending");
 
-        assertThat(reviews.dismissOrphans(List.of(byHand, unreadable, 999L), "ann", "ticket 7"))
+        assertThat(reviews.dismissOrphans(List.of(byHand, unreadable, Long.MAX_VALUE), "ann", "ticket 7"))
                 .isEqualTo(2);
         assertThat(reviews.dismissOrphans(List.of(byHand), "ann", "ticket 7")).isZero();
         orphan("re_hand", "succeeded");

@@ -6,17 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Receipt.Heard;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.store.Events.Teller;
 import java.util.List;
@@ -52,10 +53,10 @@ class EventTest {
     void event_about_our_key_is_a_hint_about_that_refund_that_nobody_weighed_yet() {
         Fence fence = store.sending();
         EventAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
-        assertThat(stored.refund().key()).isEqualTo(StoredRefund.key(store.rows.job(fence.jobId())));
-        assertThat(stored.unread()).isTrue();
+        assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
+        assertThat(stored.wake()).as("its holder will read it").isFalse();
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
-        Observation told = evidence(fence).evidence().observations().getFirst();
+        Observation told = evidence(fence).observations().getFirst();
         assertThat(told.kind()).isEqualTo("event");
         assertThat(told.outcome()).isEqualTo(StoreFixture.succeeded(fence));
         assertThat(told.verified()).isFalse();
@@ -65,8 +66,7 @@ class EventTest {
     void event_whose_word_is_proof_by_contract_is_verified() {
         Fence fence = store.sending();
         stored(PROVING, succeeded("proof-" + fence.jobId(), fence));
-        assertThat(evidence(fence).evidence().observations().getFirst().verified())
-                .isTrue();
+        assertThat(evidence(fence).observations().getFirst().verified()).isTrue();
     }
 
     @Test
@@ -79,8 +79,7 @@ class EventTest {
         }));
         assertThat(asked[0].amount().minor()).isEqualTo(1_500);
         assertThat(asked[0].providerPaymentId()).startsWith("debit-pay-");
-        assertThat(evidence(fence).evidence().observations().getFirst().outcome())
-                .isEqualTo(new Mismatch("amount_minor 7"));
+        assertThat(evidence(fence).observations().getFirst().outcome()).isEqualTo(new Mismatch("amount_minor 7"));
     }
 
     @Test
@@ -107,12 +106,23 @@ class EventTest {
     }
 
     @Test
-    void event_before_our_own_reply_is_weighed_with_it_and_keeps_a_failure_from_closing_the_refund() {
-        Fence fence = store.refused();
-        long hint = stored(HINTING, succeeded("early-" + fence.jobId(), fence)).observationId();
-        assertThat(store.writeBacks.fail(fence, new Decision.Fail("card_gone"), List.of()))
-                .isInstanceOf(WriteAnswer.NewEvidence.class);
-        assertThat(evidence(fence).evidence().unread()).containsExactly(hint);
+    void hint_of_a_success_keeps_a_refusal_from_closing_the_refund_without_a_look_up() {
+        Fence fence = store.sending();
+        stored(HINTING, succeeded("early-" + fence.jobId(), fence));
+        store.answered(fence, NextAction.SEND, new Declined("card_gone"));
+        RefundStatus refund = store.writes.write(fence).refund();
+        assertThat(refund.state()).isEqualTo(RefundState.READY);
+        assertThat(refund.nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    @Test
+    void only_the_event_that_makes_a_refund_due_earlier_wakes_it() {
+        Fence fence = store.sending();
+        store.toReview(fence);
+        assertThat(stored(HINTING, succeeded("first-" + fence.jobId(), fence)).wake())
+                .isTrue();
+        assertThat(stored(HINTING, succeeded("second-" + fence.jobId(), fence)).wake())
+                .isFalse();
     }
 
     @Test
@@ -122,7 +132,7 @@ class EventTest {
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 order -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
-        stored(HINTING, event);
+        assertThat(stored(HINTING, event).wake()).isTrue();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo("succeeded");
         assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isEqualTo(1);
     }
@@ -135,7 +145,7 @@ class EventTest {
                 new About(null, "pr-" + closed.jobId()),
                 order -> new Succeeded("pr-" + closed.jobId()),
                 new Heard("OK", null, "{}"));
-        assertThat(stored(HINTING, event).unread()).isFalse();
+        assertThat(stored(HINTING, event).wake()).isFalse();
     }
 
     @Test
@@ -145,7 +155,7 @@ class EventTest {
                 "same-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 order -> new Succeeded("pr-" + closed.jobId()));
-        assertThat(stored(HINTING, event).unread()).isFalse();
+        assertThat(stored(HINTING, event).wake()).isFalse();
         assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isZero();
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, closed.jobId())).isPositive();
     }
@@ -187,7 +197,7 @@ class EventTest {
         stored(HINTING, succeeded("overtaken-" + lost.jobId(), lost));
         Fence successor = store.takenOver(lost);
         store.begin(successor, NextAction.RECONCILE);
-        assertThat(evidence(successor).evidence().observations())
+        assertThat(evidence(successor).observations())
                 .extracting(Observation::kind)
                 .containsExactly("event");
     }
@@ -220,8 +230,8 @@ class EventTest {
         return store.rows.job(fence.jobId()).getProviderKey();
     }
 
-    private static RefundCase evidence(Fence fence) {
-        return new Cases(store.transactions).load(fence.jobId());
+    private static RefundHistory evidence(Fence fence) {
+        return store.rows.history(fence.jobId());
     }
 
     private static ProviderObservationsRecord row(long id) {

@@ -1,27 +1,35 @@
 package dev.refundfence.store;
 
-import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.NextAction.RECONCILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.observation.NewObservation;
-import dev.refundfence.observation.Observation;
-import dev.refundfence.observation.ObservationLog;
+import dev.refundfence.observation.OutcomeColumns;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome.Pending;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt;
-import dev.refundfence.refund.RefundFacts;
-import java.util.List;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.Seen;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** What evidence does to a refund in the transaction that stores it, and what each write leaves unread. */
 @Tag("service")
 class EvidenceTest {
     static StoreFixture store;
@@ -36,106 +44,145 @@ class EvidenceTest {
         store.close();
     }
 
-    @Test
-    void receipt_is_an_observation_that_nobody_weighed_yet_and_the_attempts_word() {
-        Fence fence = store.sending();
-        ReceiptAnswer.Stored stored = (ReceiptAnswer.Stored)
-                store.receipts.store(StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence)));
-        assertThat(stored.superseded()).isFalse();
-        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("succeeded");
-        assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
-        var row = store.transactions.read(
-                sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.ID.eq(stored.observationId())));
-        assertThat(row.getDedupKey()).isEqualTo("send/" + fence.jobId() + "/1");
-        assertThat(row.getVerified()).isTrue();
-        assertThat(row.getProviderKey()).isEqualTo(store.rows.job(fence.jobId()).getProviderKey());
-        assertThat(row.getPayload()).isEqualTo("{\"ok\":true}");
+    @ParameterizedTest
+    @CsvSource({
+        "waiting, succeeded, false, true",
+        "waiting, unknown, false, true",
+        "waiting, pending, true, true",
+        "waiting, changed, true, true",
+        "waiting, unknown, true, false",
+        "waiting, not_found, true, false",
+        "review, failed, true, true",
+        "review, unknown, false, true",
+        "review, unknown, true, false",
+        "review, not_sent, true, false",
+        "succeeded, failed, false, true",
+        "succeeded, another succeeded, false, true",
+        "succeeded, changed, false, true",
+        "succeeded, succeeded, true, false",
+        "succeeded, another failed, true, false",
+        "succeeded, declined, false, false",
+        "failed, succeeded, false, true",
+        "failed, failed, true, false",
+        "returned, succeeded, false, false"
+    })
+    void evidence_that_matters_makes_a_look_up_due_and_moves_no_money(
+            String state, String says, boolean proof, boolean matters) {
+        long job = switch (state) {
+            case "waiting" -> waits(store.sending());
+            case "review" -> store.inReview().jobId();
+            case "succeeded" -> store.closedAsSucceeded().jobId();
+            case "failed" -> store.closedAsFailed().jobId();
+            default -> store.returned(store.closedAsSucceeded().jobId());
+        };
+        RefundJobsRecord before = store.rows.job(job);
+        PaymentsRecord balance = store.rows.paymentOf(job);
+
+        store.told(job, outcome(job, says), proof);
+
+        assertThat(store.rows.paymentOf(job)).isEqualTo(balance);
+        assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
+        if (matters) {
+            ClaimAnswer claim = store.claim(job);
+            assertThat(claim.result()).isEqualTo(CLAIMED);
+            assertThat(claim.refund().nextAction()).isEqualTo(RECONCILE);
+        } else {
+            assertThat(store.rows.job(job)).isEqualTo(before);
+        }
+    }
+
+    private static ProviderOutcome outcome(long job, String says) {
+        return says.equals("changed")
+                ? ProviderEvent.CHANGED
+                : OutcomeColumns.outcome(
+                        says.replace("another ", ""), says.startsWith("another") ? "pr-another" : "pr-" + job, "words");
     }
 
     @Test
-    void same_exchange_is_stored_once() {
-        Fence fence = store.sending();
-        Receipt receipt = StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        store.receipts.store(receipt);
-        assertThat(store.receipts.store(receipt)).isEqualTo(new ReceiptAnswer.SeenBefore());
-        assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(1);
+    void reopened_review_has_its_record_and_no_review_reason() {
+        long job = store.reopened(store.inReview().jobId());
+        assertThat(store.rows.causes(job)).endsWith("review", "reopened");
+        assertThat(store.rows.job(job).getReviewReason()).isNull();
     }
 
     @Test
-    void late_reply_of_a_superseded_worker_is_kept_and_moves_nothing() {
-        Fence zombie = store.sending();
-        Fence successor = store.takenOver(zombie);
-        store.begin(successor, NextAction.RECONCILE);
-        Receipt found = StoreFixture.receipt(successor, NextAction.RECONCILE, StoreFixture.succeeded(successor));
-        long weighed = ((ReceiptAnswer.Stored) store.receipts.store(found)).observationId();
-        store.writeBacks.complete(successor, new Decision.Complete("pr-" + zombie.jobId()), List.of(weighed));
-        ReceiptAnswer late =
-                store.receipts.store(StoreFixture.receipt(zombie, NextAction.SEND, StoreFixture.succeeded(zombie)));
-        assertThat(((ReceiptAnswer.Stored) late).superseded()).isTrue();
-        assertThat(store.rows.job(zombie.jobId()).getState()).isEqualTo("succeeded");
-        assertThat(store.rows.count(PROVIDER_OBSERVATIONS, zombie.jobId())).isEqualTo(2);
+    void hint_turns_a_send_that_is_due_into_a_look_up_and_does_not_delay_it() {
+        long job = store.accepted();
+        Instant due = store.rows.job(job).getNextRunAt();
+        store.told(job, ProviderEvent.CHANGED, false);
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hints_cause_one_look_up_per_polling_interval(boolean review) {
+        long job = store.reopened(store.inReview().jobId());
+        Fence lookUp = store.claimed(job);
+        if (review) {
+            store.toReview(lookUp);
+        } else {
+            waits(lookUp);
+        }
+        Instant written = store.rows.attempt(lookUp).getEndedAt();
+
+        long hint = store.told(job, ProviderEvent.CHANGED, false);
+
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isAfterOrEqualTo(
+                        written.plus(StoreFixture.CONTRACT.patience().polling().getFirst()))
+                .isBefore(written.plus(Duration.ofHours(1)));
+        assertThat(store.rows.unread(job)).containsExactly(hint);
     }
 
     @Test
-    void hearer_whose_claim_runs_under_another_by_now_is_told_so() {
-        Fence zombie = store.sending();
-        store.takenOver(zombie);
-        ReceiptAnswer late =
-                store.receipts.store(StoreFixture.receipt(zombie, NextAction.SEND, StoreFixture.succeeded(zombie)));
-        assertThat(((ReceiptAnswer.Stored) late).superseded()).isTrue();
+    void hint_waits_for_retry_after_and_a_proof_does_not_because_it_needs_no_call() {
+        Fence fence = store.takenOver(store.sending());
+        long job = fence.jobId();
+        store.conclude(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
+
+        store.told(job, StoreFixture.succeeded(fence), false);
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isEqualTo(store.rows.attempt(fence).getEndedAt().plus(Duration.ofMinutes(30)));
+
+        store.told(job, StoreFixture.succeeded(fence), true);
+        Fence next = store.claimed(job);
+        assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
+        assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.rows.unread(job)).isEmpty();
     }
 
     @Test
-    void real_reply_replaces_the_word_of_a_call_in_which_nothing_was_heard() {
-        Fence fence = store.sending();
-        store.calls.heard(fence, new Unknown("timeout"));
-        store.receipts.store(StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence)));
-        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("succeeded");
+    void closing_makes_hints_against_that_end_unread_again() {
+        Fence first = store.sending();
+        long job = first.jobId();
+        long against = store.told(job, outcome(job, "failed"), false);
+        store.told(job, outcome(job, "succeeded"), false);
+        store.writes.write(first);
+        assertThat(store.rows.unread(job)).isEmpty();
+        store.rows.isDue(job);
+
+        RefundStatus closed = store.conclude(store.claimed(job), RECONCILE, outcome(job, "succeeded"))
+                .refund();
+
+        assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(closed.dueIn()).isZero();
+        assertThat(store.rows.unread(job)).containsExactly(against);
     }
 
     @Test
-    void case_holds_all_claims_all_evidence_and_what_nobody_weighed() {
-        Fence lost = store.sending();
-        Fence fence = store.takenOver(lost);
-        store.begin(fence, NextAction.RECONCILE);
-        store.receipts.store(StoreFixture.receipt(fence, NextAction.RECONCILE, new Pending("pr-1", "in_transit")));
-        RefundCase found = new Cases(store.transactions).load(fence.jobId());
-        assertThat(found.provider()).isEqualTo("ledger");
-        assertThat(found.account()).isEqualTo("default");
-        assertThat(found.order().sentRequest()).startsWith("request of ");
-        assertThat(found.facts().asked()).isEqualTo(NextAction.RECONCILE);
-        assertThat(found.facts().calls())
-                .extracting(RefundFacts.Call::isOpenSend)
-                .containsExactly(true, false);
-        assertThat(found.facts().calls().get(1).heard()).isEqualTo("pending");
-        assertThat(found.facts().firstSentAt())
-                .isEqualTo(found.facts().calls().get(0).calledAt());
-        Observation observation = found.evidence().observations().get(0);
-        assertThat(observation.kind()).isEqualTo("lookup");
-        assertThat(observation.outcome()).isEqualTo(new Pending("pr-1", "in_transit"));
-        assertThat(observation.attempt()).isEqualTo(2);
-        assertThat(found.evidence().unread()).containsExactly(observation.id());
-        assertThat(found.evidence().now()).isAfterOrEqualTo(observation.heardAt());
+    void resolution_leaves_unread_what_contradicts_its_end() {
+        Seen failure = store.closedAsFailed();
+        long job = failure.jobId();
+        store.told(job, outcome(job, "succeeded"), true);
+        long second = store.told(job, outcome(job, "another succeeded"), false);
+        store.resolutions.applyAlone(ResolutionTest.proposal(failure, Resolution.CONFIRM_SUCCEEDED));
+        assertThat(store.rows.unread(job)).containsExactly(second);
+        assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
     }
 
-    @Test
-    void evidence_that_was_matched_later_belongs_to_the_case() {
-        Fence fence = store.sending();
-        long orphan = store.transactions.run(sql -> ObservationLog.append(
-                sql,
-                new NewObservation(
-                        new NewObservation.Source("ledger", "default", "event", "event/default/1", false),
-                        new NewObservation.About(null, null, null, null),
-                        new Succeeded("pr-event"),
-                        new Receipt.Heard("refund.succeeded", null, "{}"))));
-        store.transactions.run(sql -> sql.insertInto(OBSERVATION_MATCHES)
-                .set(OBSERVATION_MATCHES.OBSERVATION_ID, orphan)
-                .set(OBSERVATION_MATCHES.JOB_ID, fence.jobId())
-                .set(OBSERVATION_MATCHES.BY_WHAT, "provider_refund_id")
-                .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
-                .execute());
-        RefundCase found = new Cases(store.transactions).load(fence.jobId());
-        assertThat(found.evidence().observations()).extracting(Observation::id).containsExactly(orphan);
-        assertThat(found.evidence().observations().get(0).verified()).isFalse();
+    private static long waits(Fence fence) {
+        store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ofHours(1), Why.because("pending")));
+        return fence.jobId();
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -7,7 +9,6 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.VerifyEnd;
 import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
 import java.time.Duration;
@@ -28,12 +29,10 @@ import org.jspecify.annotations.Nullable;
 record LateScene(
         StoreFixture store,
         Seen closed,
-        List<Long> unread,
-        @Nullable Verifying claim,
+
+        @Nullable Fence claim,
         UUID asking,
         @Nullable Long proposal) {
-
-    private static final Duration LEASE = Duration.ofSeconds(30);
 
     /** How a refund stands when two steps meet at it. */
     enum Start {
@@ -56,9 +55,8 @@ record LateScene(
     /** What moves a closed refund, or bears on that. */
     enum Step {
         CLAIM,
-        VERIFY,
         /** Asked by somebody else at the same time. */
-        VERIFY_OTHER,
+        CLAIM_OTHER,
         BEGIN,
         BOUNCE,
         CONFIRMED,
@@ -68,13 +66,13 @@ record LateScene(
 
         // A bounce is of a success, what a person books and a claim confirms is of a failure.
         private static final Map<Step, Set<Step>> NEVER_MEETS = Map.of(
-                VERIFY, Set.of(CONFIRMED),
-                BEGIN, Set.of(VERIFY_OTHER),
-                BOUNCE, Set.of(CONFIRMED, RESOLVE, VERIFY_OTHER),
-                CONFIRMED, Set.of(BOUNCE, UNCONFIRMED, VERIFY_OTHER),
-                UNCONFIRMED, Set.of(CONFIRMED, VERIFY_OTHER),
-                OBSERVE, Set.of(CLAIM, OBSERVE, VERIFY_OTHER),
-                RESOLVE, Set.of(BOUNCE, VERIFY_OTHER));
+                CLAIM, Set.of(CONFIRMED),
+                BEGIN, Set.of(CLAIM_OTHER),
+                BOUNCE, Set.of(CONFIRMED, RESOLVE, CLAIM_OTHER),
+                CONFIRMED, Set.of(BOUNCE, UNCONFIRMED, CLAIM_OTHER),
+                UNCONFIRMED, Set.of(CONFIRMED, CLAIM_OTHER),
+                OBSERVE, Set.of(OBSERVE, CLAIM_OTHER),
+                RESOLVE, Set.of(BOUNCE, CLAIM_OTHER));
 
         static Step of(String words) {
             return valueOf(words.toUpperCase(Locale.ROOT).replace(' ', '_'));
@@ -87,8 +85,7 @@ record LateScene(
 
         /** Takes the step. Answers the answer's word, such as {@code already_applied}. */
         String by(LateScene scene) {
-            String name = scene.answer(this).getClass().getSimpleName();
-            return name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+            return AnswerWord.of(scene.answer(this));
         }
     }
 
@@ -115,28 +112,27 @@ record LateScene(
     }
 
     private static LateScene scene(StoreFixture store, Seen closed) {
-        return new LateScene(store, closed, store.rows.unread(closed.jobId()), null, UUID.randomUUID(), null);
+        return new LateScene(store, closed, null, UUID.randomUUID(), null);
     }
 
     private LateScene verified() {
-        Verifying given = (Verifying) verifications().claim(closed.jobId(), UUID.randomUUID(), true);
-        Seen now = new Seen(closed.jobId(), closed.state(), given.fence().attempt());
-        return new LateScene(store, now, unread, given, asking, proposal);
+        Fence given = store.claimed(closed.jobId());
+        Seen now = new Seen(closed.jobId(), closed.state(), given.attempt());
+        return new LateScene(store, now, given, asking, proposal);
     }
 
     private LateScene tooLong() {
-        store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 31 SECOND WHERE job_id = "
-                + closed.jobId());
+        store.rows.leaseIsOver(closed.jobId());
         return this;
     }
 
     private LateScene proposed() {
         ResolutionAnswer waiting =
                 store.resolutions.propose(ResolutionTest.proposal(closed, Resolution.CONFIRM_SUCCEEDED));
-        return new LateScene(store, closed, unread, claim, asking, ((AwaitingApproval) waiting).id());
+        return new LateScene(store, closed, claim, asking, ((AwaitingApproval) waiting).id());
     }
 
-    /** Both answers, where the refund stands, how much evidence nobody weighed, and what is booked in minor units. */
+    /** Both answers, where the refund stands, how much evidence is unread, and what is booked in minor units. */
     List<String> end(List<String> answers) {
         var job = store.rows.job(closed.jobId());
         return List.of(
@@ -149,20 +145,15 @@ record LateScene(
 
     private Object answer(Step step) {
         return switch (step) {
-            case CLAIM -> store.claims.claim(closed.jobId(), UUID.randomUUID(), true);
-            case VERIFY -> verifications().claim(closed.jobId(), asking, true);
-            case VERIFY_OTHER -> verifications().claim(closed.jobId(), UUID.randomUUID(), true);
-            case BEGIN -> store.calls.beginVerify(claim, LEASE);
-            case BOUNCE -> verifications().end(claim, new VerifyEnd.Bounced("account_closed"), unread);
-            case CONFIRMED -> verifications().end(claim, new VerifyEnd.Confirmed(), unread);
-            case UNCONFIRMED -> verifications().end(claim, new VerifyEnd.Unconfirmed(Duration.ofHours(1)), unread);
+            case CLAIM -> store.claim(closed.jobId(), asking);
+            case CLAIM_OTHER -> store.claim(closed.jobId(), UUID.randomUUID());
+            case BEGIN -> store.begin(claim, NextAction.RECONCILE);
+            case BOUNCE -> store.write(claim, new VerifyEnd.Bounced("account_closed"));
+            case CONFIRMED -> store.write(claim, new VerifyEnd.Confirmed());
+            case UNCONFIRMED -> store.write(claim, new VerifyEnd.Unconfirmed(Duration.ofHours(1)));
             case OBSERVE -> observe();
             case RESOLVE -> store.resolutions.approve(proposal, "bob");
         };
-    }
-
-    private Verifications verifications() {
-        return new Verifications(store.transactions, new Claims.Holder("worker-1", LEASE), StoreFixture::account);
     }
 
     private EventAnswer observe() {

@@ -1,16 +1,20 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.store.EventAnswer.Unmatched;
 import dev.refundfence.store.Events.Teller;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +36,7 @@ class LaterMatchTest {
     @BeforeEach
     void migrate() {
         store = StoreFixture.shared();
-        sweeps = new Sweeps(store.transactions);
+        sweeps = new Sweeps(store.transactions, StoreFixture::account);
     }
 
     @AfterEach
@@ -46,21 +50,31 @@ class LaterMatchTest {
         long told = told(LEDGER, null, "pr-" + fence.jobId());
         assertThat(sweeps.matchLater(10)).isZero();
 
-        store.writeBacks.complete(fence, new Decision.Complete("pr-" + fence.jobId()), List.of());
+        idTurnsUp(fence);
 
         assertThat(sweeps.matchLater(10)).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
+        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
         assertThat(new Reviews(store.transactions).orphans(0, 10)).isEmpty();
-        assertThat(new Cases(store.transactions).load(fence.jobId()).evidence().fresh())
+        assertThat(store.rows.history(fence.jobId()).observations())
                 .singleElement()
                 .satisfies(hint -> assertThat(hint.verified()).isFalse());
+    }
+
+    @Test
+    void change_that_was_told_before_a_success_was_booked_makes_its_look_up_due() {
+        Fence fence = store.held();
+        new Events(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
+        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
     }
 
     @Test
     void what_was_matched_once_is_not_matched_again() {
         Fence fence = store.sending();
         told(LEDGER, null, "pr-" + fence.jobId());
-        store.writeBacks.complete(fence, new Decision.Complete("pr-" + fence.jobId()), List.of());
+        idTurnsUp(fence);
 
         List<Object> answers = Together.run(Collections.nCopies(8, () -> sweeps.matchLater(10)));
 
@@ -74,7 +88,7 @@ class LaterMatchTest {
         String id = "pr-" + fence.jobId();
         told(new Teller(StoreFixture.LEDGER, "another", false), null, id);
         told(LEDGER, "anothers-key", id);
-        store.writeBacks.complete(fence, new Decision.Complete(id), List.of());
+        idTurnsUp(fence);
 
         assertThat(sweeps.matchLater(10)).isZero();
         assertThat(store.rows.unread(fence.jobId())).isEmpty();
@@ -92,7 +106,7 @@ class LaterMatchTest {
                         + " SELECT provider, provider_account, UUID(), kind, UUID(), outcome, verified, payload, heard_at"
                         + " FROM provider_observations, number, number more WHERE id = " + first);
         told(LEDGER, null, id);
-        store.writeBacks.complete(fence, new Decision.Complete(id), List.of());
+        idTurnsUp(fence);
 
         assertThat(sweeps.matchLater(10)).as("the first ten thousand").isZero();
         assertThat(sweeps.matchLater(10)).isEqualTo(1);
@@ -104,7 +118,7 @@ class LaterMatchTest {
         String id = "pr-" + fence.jobId();
         told(LEDGER, null, id);
         told(LEDGER, null, id);
-        store.writeBacks.complete(fence, new Decision.Complete(id), List.of());
+        idTurnsUp(fence);
 
         assertThat(sweeps.matchLater(1)).isEqualTo(1);
         assertThat(sweeps.matchLater(10)).isEqualTo(1);
@@ -120,5 +134,12 @@ class LaterMatchTest {
                 order -> new Succeeded(id),
                 new Heard("OK", null, "{}"));
         return ((Unmatched) new Events(store.transactions).store(teller, event)).observationId();
+    }
+
+    private void idTurnsUp(Fence fence) {
+        store.write(
+                fence,
+                new Decision.Reschedule(
+                        NextAction.RECONCILE, Duration.ofHours(1), new Why("pending", "pr-" + fence.jobId())));
     }
 }

@@ -30,11 +30,6 @@ public final class LossyDataSource {
         refusals.set(times);
     }
 
-    /** How many more times there is none. */
-    public int refusalsLeft() {
-        return refusals.get();
-    }
-
     public DataSource dataSource() {
         return fake(DataSource.class, real, result -> result instanceof Connection c ? lossy(c) : result);
     }

@@ -1,12 +1,16 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimAnswer.Result.NEEDS_GATE;
+import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.BeginAnswer.Begun;
-import dev.refundfence.refund.BeginAnswer.Paused;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
@@ -14,13 +18,13 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.WriteAnswer.AlreadyApplied;
-import dev.refundfence.refund.WriteAnswer.Applied;
+import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,16 +63,10 @@ class MariaDbTest {
         Fence lost = store.sending();
         Fence fence = store.takenOver(lost);
         assertThat(store.begin(fence, NextAction.RECONCILE)).isInstanceOf(Begun.class);
-        store.receipts.store(StoreFixture.receipt(fence, NextAction.RECONCILE, StoreFixture.succeeded(fence)));
-        RefundCase found = new Cases(store.transactions).load(fence.jobId());
-        Decision.Complete complete = new Decision.Complete("pr-" + fence.jobId());
-        assertThat(store.writeBacks.complete(fence, complete, found.evidence().unread()))
-                .isInstanceOf(Applied.class);
-        assertThat(store.writeBacks.complete(fence, complete, List.of())).isInstanceOf(AlreadyApplied.class);
-        assertThat(store.writeBacks
-                        .fail(lost, new Decision.Fail("late"), List.of())
-                        .word())
-                .isEqualTo("superseded");
+        store.answered(fence, NextAction.RECONCILE, StoreFixture.succeeded(fence));
+        assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.writes.write(fence).result()).isEqualTo(ALREADY_APPLIED);
+        assertThat(store.writes.write(lost)).isEqualTo(WriteAnswer.SUPERSEDED);
         assertThat(new Books(store.transactions).differences()).isEmpty();
     }
 
@@ -87,21 +85,30 @@ class MariaDbTest {
         store.acceptances.accept(labelled);
         store.rows.changeTime(
                 store.rows.jobId(labelled.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
-        assertThat(new Sweeps(store.transactions).overdue(10, Duration.ofSeconds(30)))
+        assertThat(new Sweeps(store.transactions, StoreFixture::account).overdue(10, Duration.ofSeconds(30)))
+                .extracting(Sweeps.Overdue::refund)
                 .containsExactly(new RefundRequest(
-                        labelled.key(),
-                        labelled.paymentId(),
-                        labelled.amount(),
-                        new RefundRequest.Extras(null, 1, Map.of())));
+                        labelled.key(), labelled.paymentId(), labelled.amount(), RefundRequest.Extras.NONE));
     }
 
     @Test
-    void evidence_that_nobody_weighed_is_swept() {
+    void both_lanes_share_one_budget() {
+        Lanes lanes = new Lanes(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, 0.001));
+        assertThat(lanes.claimAtGate(StoreFixture.LEDGER, store.rows.key(store.accepted()), UUID.randomUUID())
+                        .result())
+                .isEqualTo(CLAIMED);
+        assertThat(lanes.claim(store.rows.key(store.accepted()), UUID.randomUUID())
+                        .result())
+                .isEqualTo(NEEDS_GATE);
+    }
+
+    @Test
+    void contradicted_refund_is_swept() {
         Seen success = store.closedAsSucceeded();
         store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
-        RefundKey key = StoredRefund.key(store.rows.job(success.jobId()));
-        assertThat(new Sweeps(store.transactions).withUnreadEvidence(1_000, Duration.ZERO))
-                .extracting(RefundRequest::key)
+        RefundKey key = store.rows.key(success.jobId());
+        assertThat(new Sweeps(store.transactions, StoreFixture::account).contradicted(1_000, Duration.ZERO))
+                .extracting(overdue -> overdue.refund().key())
                 .contains(key);
     }
 
@@ -119,7 +126,7 @@ class MariaDbTest {
             moved.rows.execute("INSERT INTO database_identity (id, server_uuid, noted_at)"
                     + " VALUES (1, 'a server_uuid', UTC_TIMESTAMP(6))");
             Fence send = moved.held();
-            assertThat(moved.begin(send, NextAction.SEND)).isEqualTo(new Paused("database_changed"));
+            assertThat(moved.begin(send, NextAction.SEND)).isEqualTo(new Refused(Reason.PAUSED, "database_changed"));
             assertThat(moved.begin(moved.takenOver(send), NextAction.RECONCILE)).isInstanceOf(Begun.class);
         }
     }
@@ -127,10 +134,10 @@ class MariaDbTest {
     @Test
     void refund_id_of_another_refund_goes_to_review_by_the_name_of_its_key() {
         Fence first = store.sending();
-        store.writeBacks.complete(first, new Decision.Complete("pr-taken"), List.of());
+        store.write(first, new Decision.Complete("pr-taken"));
         Fence second = store.sending();
-        Applied applied = (Applied) store.writeBacks.complete(second, new Decision.Complete("pr-taken"), List.of());
-        assertThat(applied.status().reason()).isEqualTo("ambiguous_lookup");
+        WriteAnswer applied = store.write(second, new Decision.Complete("pr-taken"));
+        assertThat(applied.refund().reason()).isEqualTo("ambiguous_lookup");
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.refundfence.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
@@ -73,7 +72,7 @@ class MovedMoneyTest {
         Seen review = reviewOf(payment);
         confirm(review, 2_000L);
         assertThat(balance(review)).containsExactly(1_500L, 2_000L, 500L);
-        store.cancels.cancel(StoredRefund.key(store.rows.job(other)), new Attempt(0));
+        store.cancels.cancel(store.rows.key(other));
         assertThat(balance(review)).containsExactly(0L, 2_000L, 0L);
         assertThat(store.acceptances.accept(StoreFixture.request(payment, 1_001)))
                 .isInstanceOf(AcceptAnswer.Refused.class);
@@ -83,8 +82,7 @@ class MovedMoneyTest {
     void bounce_of_what_was_beyond_the_room_opens_no_more_than_was_captured() {
         Seen review = reviewOf(store.payment(2_000, "EUR"));
         confirm(review, 2_600L);
-        store.lateWrites.markReturned(
-                new Seen(review.jobId(), RefundState.SUCCEEDED, review.attempt()), "bounced", List.of());
+        store.returned(review.jobId());
         assertThat(balance(review)).containsExactly(0L, 0L, 0L);
         assertThat(new Books(store.transactions).differences()).isEmpty();
     }

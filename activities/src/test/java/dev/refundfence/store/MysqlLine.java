@@ -61,7 +61,8 @@ final class MysqlLine implements AutoCloseable {
         String address = login.url()
                 .replace(server, door.getInetAddress().getHostAddress() + ":" + door.getLocalPort())
                 .replace("sslMode=PREFERRED", "sslMode=DISABLED");
-        return new DatabaseLogin(address, login.user(), login.password());
+        // As text, so that the line can read each statement.
+        return new DatabaseLogin(address + "&useServerPrepStmts=false", login.user(), login.password());
     }
 
     /** Cuts the connection that says the next statement of that verb, once. */

@@ -57,7 +57,7 @@ class OutboxTest {
     void event_that_comes_while_the_one_before_it_is_being_told_waits_too() {
         long job = store.accepted();
         OutgoingEvent accepted = taken();
-        store.cancels.cancel(StoredRefund.key(store.rows.job(job)));
+        store.cancels.cancel(store.rows.key(job));
         assertThat(outbox.take(10, HOLD)).isEmpty();
         outbox.delivered(accepted.id());
         assertThat(taken().type()).isEqualTo("refund.cancelled");

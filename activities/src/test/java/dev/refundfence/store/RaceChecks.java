@@ -1,15 +1,14 @@
 package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -17,8 +16,6 @@ import java.util.stream.LongStream;
 final class RaceChecks {
 
     private static final List<String> TAKING = List.of(Cause.CLAIMED.word(), Cause.TAKEN_OVER.word());
-    private static final List<String> WEIGHING =
-            List.of(Cause.COMPLETED.word(), Cause.RESCHEDULED.word(), Cause.FAILED.word(), Cause.REVIEW.word());
 
     private final RaceScene scene;
     private final RefundJobsRecord job;
@@ -33,15 +30,13 @@ final class RaceChecks {
         this.moves = rows.transitions(scene.job());
     }
 
-    /** {@code causes}: of the transitions since the start. */
-    static void holdAfter(RaceScene scene, List<String> causes) {
+    static void holdAfter(RaceScene scene) {
         RaceChecks checks = new RaceChecks(scene);
         checks.attemptOnlyGrew();
         checks.everyMoveHasOneRecord();
         checks.noCallBeganAfterItsClaimWasOver();
-        checks.noEvidenceIsLost(!Collections.disjoint(causes, WEIGHING));
+        checks.noEvidenceIsLost();
         assertThat(scene.store().rows.count(PAYMENT_REFUNDS, scene.job())).isLessThanOrEqualTo(1);
-        assertThat(new Books(scene.store().transactions).differences()).isEmpty();
     }
 
     private void attemptOnlyGrew() {
@@ -91,19 +86,14 @@ final class RaceChecks {
                 .allSatisfy(claim -> assertThat(claim.getEndedAs()).isNotNull());
     }
 
-    /** What a provider said waits for a decision, unless it was weighed by a write that was applied. */
-    private void noEvidenceIsLost(boolean weighed) {
-        List<Long> heard = scene.store()
-                .transactions
-                .read(sql -> sql.select(PROVIDER_OBSERVATIONS.ID)
-                        .from(PROVIDER_OBSERVATIONS)
-                        .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(scene.job()))
-                        .and(PROVIDER_OBSERVATIONS.KIND.ne("resolution"))
-                        .orderBy(PROVIDER_OBSERVATIONS.ID)
-                        .fetch(PROVIDER_OBSERVATIONS.ID));
-        if (weighed) {
-            heard.removeAll(scene.unread());
+    /** A success that is not booked, and whatever is unread, will be judged: the refund is held, or due for a look-up. */
+    private void noEvidenceIsLost() {
+        RefundHistory history = scene.store().rows.history(scene.job());
+        boolean unbooked = !job.getState().equals("succeeded")
+                && history.observations().stream().anyMatch(heard -> heard.outcome() instanceof Succeeded);
+        if (job.getClaimId() == null && (unbooked || !history.unread().isEmpty())) {
+            assertThat(job.getNextRunAt()).isBeforeOrEqualTo(history.now());
+            assertThat(job.getNextAction()).isEqualTo("reconcile");
         }
-        assertThat(scene.store().rows.unread(scene.job())).isEqualTo(heard);
     }
 }

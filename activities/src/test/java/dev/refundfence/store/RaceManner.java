@@ -9,9 +9,7 @@ enum RaceManner {
     /** The same execution once more, as when a step is delivered twice. */
     COPY,
     /** Somebody else's: another claimer, the holder before, another call's answer, another person. */
-    OTHER,
-    /** The plain step, resting on the call's surely not having left. */
-    NOT_SENT;
+    OTHER;
 
     static RaceManner of(String words) {
         return valueOf(words.toUpperCase(Locale.ROOT).replace(' ', '_'));

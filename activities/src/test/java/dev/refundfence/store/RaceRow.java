@@ -24,7 +24,7 @@ record RaceRow(String line, RaceStart start, Side first, Side second, End end) {
 
     private static final int COLUMNS = 8;
 
-    /** A step and whose it is; written as {@code complete, copy}. */
+    /** A step and whose it is; written as {@code write, copy}. */
     record Side(RaceStep step, RaceManner manner) {
 
         static Side of(String words) {
@@ -42,7 +42,7 @@ record RaceRow(String line, RaceStart start, Side first, Side second, End end) {
      *
      * @param answers both, in the order of the steps
      * @param row state, newest attempt, and while the refund is open what comes next
-     * @param unread how much evidence nobody weighed
+     * @param unread how much evidence is unread
      * @param causes of the transitions that were recorded
      */
     record End(List<String> answers, String row, int unread, List<String> causes) {}

@@ -20,14 +20,8 @@ import java.util.UUID;
  * @param row the refund itself
  * @param claims all that were ever given, oldest first
  * @param proposals the ids of what people proposed
- * @param unread the evidence that the holder weighs
  */
-record RaceScene(
-        StoreFixture store,
-        RefundJobsRecord row,
-        List<RefundAttemptsRecord> claims,
-        List<Long> proposals,
-        List<Long> unread) {
+record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRecord> claims, List<Long> proposals) {
 
     static RaceScene of(StoreFixture store, long job) {
         List<Long> proposals = store.transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.ID)
@@ -35,7 +29,7 @@ record RaceScene(
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(job))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .fetch(REVIEW_RESOLUTIONS.ID));
-        return new RaceScene(store, store.rows.job(job), store.rows.attempts(job), proposals, store.rows.unread(job));
+        return new RaceScene(store, store.rows.job(job), store.rows.attempts(job), proposals);
     }
 
     long job() {
@@ -43,12 +37,7 @@ record RaceScene(
     }
 
     RefundKey key() {
-        return StoredRefund.key(row);
-    }
-
-    /** The newest attempt, as a caller saw it; somebody else looked one claim earlier. */
-    Attempt seen(RaceManner manner) {
-        return new Attempt(claims.size() - (manner == RaceManner.OTHER ? 1 : 0));
+        return Jobs.key(row);
     }
 
     /** A claim id of its own for each who asks; a copy of the same asking has the same. */

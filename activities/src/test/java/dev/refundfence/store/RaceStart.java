@@ -7,7 +7,6 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.Seen;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /** How a refund stands when two steps meet at it. Always one in which the first of the two may be taken. */
@@ -28,7 +27,7 @@ enum RaceStart {
     TAKEN_OVER,
     /** As taken over, and the look-up was begun, so that two calls are without an answer. */
     LOOKING_UP,
-    /** As looking up, and the look-up's answer was stored and not weighed. */
+    /** As looking up, and the look-up's answer was stored and not judged. */
     LOOKED_UP,
     /** As looked up, and the lease of claim 2 is over. */
     LOOKED_UP_TOO_LONG,
@@ -84,7 +83,7 @@ enum RaceStart {
 
     private static long givenBack(StoreFixture store, Fence fence, NextAction next) {
         Why why = Why.because("for this test");
-        store.writeBacks.reschedule(fence, new Decision.Reschedule(next, Duration.ZERO, why), List.of());
+        store.write(fence, new Decision.Reschedule(next, Duration.ZERO, why));
         return fence.jobId();
     }
 
@@ -96,7 +95,7 @@ enum RaceStart {
 
     private static long lookedUp(StoreFixture store) {
         Fence fence = lookingUp(store);
-        store.receipts.store(StoreFixture.receipt(fence, NextAction.RECONCILE, new NotFound("by key")));
+        store.answered(fence, NextAction.RECONCILE, new NotFound("by key"));
         return fence.jobId();
     }
 
@@ -112,7 +111,6 @@ enum RaceStart {
     }
 
     private static long reopened(StoreFixture store, Seen review) {
-        store.lateWrites.reopen(proposed(store, review), "an event came");
-        return review.jobId();
+        return store.reopened(proposed(store, review).jobId());
     }
 }

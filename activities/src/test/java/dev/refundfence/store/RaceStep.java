@@ -17,6 +17,8 @@ enum RaceStep {
     /** The same question as a claim, asked because a lease was seen to be over. */
     TAKEOVER,
     BEGIN,
+    /** The holder's write, which judges the evidence. The next four are the same write with a given decision. */
+    WRITE,
     COMPLETE,
     RESCHEDULE,
     FAIL,
@@ -33,45 +35,31 @@ enum RaceStep {
 
     /** Takes the step. Answers the answer's word, such as {@code already_applied}. */
     String by(RaceScene scene, RaceManner manner) {
-        String name = answer(scene, manner).getClass().getSimpleName();
-        return name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+        return AnswerWord.of(answer(scene, manner));
     }
 
     private Object answer(RaceScene scene, RaceManner manner) {
         StoreFixture store = scene.store();
+        Why why = Why.because("for this test");
         return switch (this) {
-            case CLAIM, TAKEOVER -> store.claims.claim(scene.job(), scene.claimId(name(), manner), true);
+            case CLAIM, TAKEOVER -> store.claim(scene.job(), scene.claimId(name(), manner));
             case BEGIN -> store.begin(scene.fence(manner), RaceScene.kind(scene.claim(manner)));
-            case COMPLETE, RESCHEDULE, FAIL, REVIEW -> write(scene, manner);
+            case WRITE -> store.writes.write(scene.fence(manner));
+            case COMPLETE -> store.write(scene.fence(manner), new Decision.Complete("pr-" + scene.job()));
+            case RESCHEDULE ->
+                store.write(scene.fence(manner), new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why));
+            case FAIL -> store.write(scene.fence(manner), new Decision.Fail("card_gone"));
+            case REVIEW -> store.write(scene.fence(manner), new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why));
             case OBSERVE -> observe(store, scene.unheard(manner));
-            case CANCEL -> store.cancels.cancel(scene.key(), scene.seen(manner));
+            case CANCEL -> store.cancels.cancel(scene.key());
             case RESOLVE -> scene.resolve(store, manner);
         };
     }
 
-    private Object write(RaceScene scene, RaceManner manner) {
-        WriteBacks write = scene.store().writeBacks;
-        Fence fence = scene.fence(manner);
-        boolean notSent = manner == RaceManner.NOT_SENT;
-        Why why = new Why(notSent, "for this test", null);
-        return switch (this) {
-            case COMPLETE -> write.complete(fence, new Decision.Complete("pr-" + scene.job()), scene.unread());
-            case RESCHEDULE -> write.reschedule(fence, reschedule(why), scene.unread());
-            case FAIL -> write.fail(fence, new Decision.Fail("card_gone"), scene.unread());
-            case REVIEW ->
-                write.moveToReview(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why), scene.unread());
-            case CLAIM, TAKEOVER, BEGIN, OBSERVE, CANCEL, RESOLVE -> throw new IllegalStateException(name());
-        };
-    }
-
-    private static Decision.Reschedule reschedule(Why why) {
-        return new Decision.Reschedule(why.notSent() ? NextAction.SEND : NextAction.RECONCILE, Duration.ZERO, why);
-    }
-
-    private static ReceiptAnswer observe(StoreFixture store, RefundAttemptsRecord call) {
+    private static Calls.Stored observe(StoreFixture store, RefundAttemptsRecord call) {
         Fence fence = RaceScene.fence(call);
         NextAction kind = RaceScene.kind(call);
         ProviderOutcome outcome = kind == NextAction.SEND ? StoreFixture.succeeded(fence) : new NotFound("by key");
-        return store.receipts.store(StoreFixture.receipt(fence, kind, outcome));
+        return store.answered(fence, kind, outcome);
     }
 }

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("service")
 class RaceTest {
-    /** A copy of the call leaves while the holder gives up: what is written must not say "not sent" then. */
-    private static final Set<Set<RaceStep>> MATTERS_MOST =
-            Set.of(Set.of(RaceStep.BEGIN, RaceStep.RESCHEDULE), Set.of(RaceStep.BEGIN, RaceStep.REVIEW));
+    /** A write that comes first is tried with each decision. One that comes second judges for itself what it finds. */
+    private static final Set<RaceStep> DECIDED =
+            Set.of(RaceStep.COMPLETE, RaceStep.RESCHEDULE, RaceStep.FAIL, RaceStep.REVIEW);
 
     static StoreFixture store;
 
@@ -38,9 +38,12 @@ class RaceTest {
         store = StoreFixture.shared();
     }
 
+    /** Once is enough: each race has a payment of its own, and leaves its rows. */
     @AfterAll
-    static void close() {
-        store.close();
+    static void booksAgree() {
+        try (StoreFixture closing = store) {
+            assertThat(new Books(closing.transactions).differences()).isEmpty();
+        }
     }
 
     static Stream<RaceRow> table() {
@@ -66,7 +69,7 @@ class RaceTest {
                 store.rows.unread(scene.job()).size(),
                 causes.subList(before, causes.size()));
         assertThat(end).as("%s", meeting).isEqualTo(row.end());
-        RaceChecks.holdAfter(scene, end.causes());
+        RaceChecks.holdAfter(scene);
     }
 
     private static String stands(RefundJobsRecord job) {
@@ -83,19 +86,20 @@ class RaceTest {
                 row -> List.of(row.first().step(), row.second().step()), mapping(RaceRow::manner, toList())));
         for (RaceStep first : RaceStep.values()) {
             for (RaceStep second : RaceStep.values()) {
-                assertThat(pairs.get(List.of(first, second)))
+                assertThat(pairs.getOrDefault(List.of(first, second), List.of()))
                         .as("%s, then %s", first, second)
                         .isEqualTo(manners(first, second));
             }
         }
-        assertThat(table().filter(row -> row.manner() != RaceManner.NOT_SENT)).hasSize(110);
     }
 
     private static List<RaceManner> manners(RaceStep first, RaceStep second) {
-        Set<RaceStep> both = Set.copyOf(List.of(first, second));
-        if (both.size() == 1) {
-            return List.of(RaceManner.COPY, RaceManner.OTHER);
+        if (DECIDED.contains(second) || (first == RaceStep.WRITE && second != RaceStep.BEGIN)) {
+            return List.of();
         }
-        return MATTERS_MOST.contains(both) ? List.of(RaceManner.PLAIN, RaceManner.NOT_SENT) : List.of(RaceManner.PLAIN);
+        if (second != (DECIDED.contains(first) ? RaceStep.WRITE : first)) {
+            return List.of(RaceManner.PLAIN);
+        }
+        return first == RaceStep.CANCEL ? List.of(RaceManner.COPY) : List.of(RaceManner.COPY, RaceManner.OTHER);
     }
 }

@@ -86,7 +86,7 @@ class ResolutionTest {
         store.resolutions.applyAlone(new Proposal(review, Resolution.CONFIRM_SUCCEEDED, seen, moved, "ann"));
         assertThat(store.rows.lastEvent(review.jobId()))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
-        RefundKey key = StoredRefund.key(store.rows.job(review.jobId()));
+        RefundKey key = store.rows.key(review.jobId());
         assertThat(new Refunds(store.transactions).find(key).movedMinor()).isEqualTo(1_000);
     }
 
@@ -134,14 +134,14 @@ class ResolutionTest {
     @EnumSource(
             value = Resolution.class,
             names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
-    void evidence_that_nobody_weighed_stops_what_rests_on_silence(Resolution resolution) {
+    void new_evidence_stops_what_rests_on_silence(Resolution resolution) {
         Seen review = store.inReview();
         long waiting = proposed(review, resolution);
         store.told(review.jobId(), new Succeeded("pr-x"), false);
         assertThat(resolve(review, resolution)).isInstanceOf(ReviewChanged.class);
         assertThat(store.resolutions.approve(waiting, "bob")).isInstanceOf(ReviewChanged.class);
-        assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("manual_review");
-        assertThat(resolve(review, Resolution.LOOK_UP_AGAIN)).isInstanceOf(Applied.class);
+        assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("ready");
+        assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("reconcile");
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class ResolutionTest {
     @Test
     void old_key_does_not_matter_where_no_send_can_have_arrived() {
         Fence fence = store.sending();
-        store.calls.heard(fence, new NotSent("connection refused"));
+        store.heard(fence, new NotSent("connection refused"));
         Seen review = store.toReview(fence);
         store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
         assertThat(resolve(review, Resolution.SEND_AGAIN)).isInstanceOf(Applied.class);
@@ -206,9 +206,8 @@ class ResolutionTest {
     void approval_of_what_another_resolution_overtook_is_refused_even_at_the_same_attempt() {
         Seen review = store.inReview();
         long success = proposed(review, Resolution.CONFIRM_SUCCEEDED);
-        store.told(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
-        store.lateWrites.acknowledge(review, store.rows.unread(review.jobId()));
         resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
+        store.told(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
         assertThat(store.resolutions.approve(success, "bob"))
                 .isEqualTo(new ReviewChanged(RefundState.FAILED, new Attempt(1)));
         assertThat(store.rows.paymentOf(review.jobId()).getRefundedMinor()).isZero();
@@ -218,7 +217,7 @@ class ResolutionTest {
     void approval_after_the_refund_went_on_and_came_back_is_refused() {
         Seen review = store.inReview();
         long id = proposed(review, Resolution.CONFIRM_NOTHING_MOVED);
-        store.lateWrites.reopen(review, "an event came");
+        store.reopened(review.jobId());
         store.toReview(store.claimed(review.jobId()));
         assertThat(store.resolutions.approve(id, "bob"))
                 .isEqualTo(new ReviewChanged(RefundState.MANUAL_REVIEW, new Attempt(2)));

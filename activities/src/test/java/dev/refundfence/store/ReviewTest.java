@@ -11,12 +11,10 @@ import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.VerifyEnd;
 import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.Reviews.Mark;
 import dev.refundfence.store.Reviews.Page;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -65,7 +63,7 @@ class ReviewTest {
         AwaitingApproval proposed = (AwaitingApproval)
                 store.resolutions.propose(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
         assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed.id());
-        store.lateWrites.reopen(review, "an event came");
+        store.reopened(review.jobId());
         store.toReview(store.claimed(review.jobId()));
         assertThat(listed(review.jobId()).awaitingApproval()).isNull();
     }
@@ -101,11 +99,9 @@ class ReviewTest {
 
     /** How it is seen after a look-up that ended so. */
     private static Seen verified(Seen closed, VerifyEnd end) {
-        Verifications verifications = new Verifications(
-                store.transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
-        Verifying claim = (Verifying) verifications.claim(closed.jobId(), UUID.randomUUID(), true);
-        verifications.end(claim, end, store.rows.unread(closed.jobId()));
-        return new Seen(closed.jobId(), closed.state(), claim.fence().attempt());
+        Fence claim = store.claimed(closed.jobId());
+        store.write(claim, end);
+        return StoreFixture.seen(claim, closed.state());
     }
 
     @Test
@@ -148,10 +144,11 @@ class ReviewTest {
 
     @Test
     void file_of_a_refund_has_its_claims_its_evidence_its_changes_and_what_people_decided() {
-        Seen review = store.inReview();
-        store.told(review.jobId(), new Succeeded("pr-" + review.jobId()), false);
+        Fence fence = store.sending();
+        store.told(fence.jobId(), StoreFixture.succeeded(fence), false);
+        Seen review = store.toReview(fence);
         store.resolutions.applyAlone(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
-        RefundFile file = refunds.file(StoredRefund.key(store.rows.job(review.jobId())));
+        RefundFile file = refunds.file(store.rows.key(review.jobId()));
         assertThat(file.refund().state()).isEqualTo("succeeded");
         assertThat(file.claims())
                 .singleElement()
@@ -174,7 +171,7 @@ class ReviewTest {
     void evidence_that_nobody_weighed_shows_as_unread() {
         Fence fence = store.sending();
         store.told(fence.jobId(), StoreFixture.succeeded(fence), false);
-        assertThat(refunds.file(StoredRefund.key(store.rows.job(fence.jobId()))).evidence())
+        assertThat(refunds.file(store.rows.key(fence.jobId())).evidence())
                 .singleElement()
                 .satisfies(heard -> assertThat(heard.unread()).isTrue());
     }
@@ -182,8 +179,7 @@ class ReviewTest {
     @Test
     void refund_is_seen_as_it_stands() {
         Seen review = store.inReview();
-        assertThat(reviews.standing(StoredRefund.key(store.rows.job(review.jobId())))
-                        .seen())
+        assertThat(reviews.standing(store.rows.key(review.jobId())).seen())
                 .isEqualTo(new Seen(review.jobId(), RefundState.MANUAL_REVIEW, review.attempt()));
     }
 

@@ -22,7 +22,7 @@ class RowWritersTest {
     private static final Pattern STATEMENT =
             Pattern.compile("(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*REFUND_JOBS\\b"
                     + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
-    private static final Pattern THROUGH_THE_FENCE = Pattern.compile("FencedRow\\s*\\.\\s*update(Unsent)?\\s*\\(");
+    private static final Pattern THROUGH_THE_FENCE = Pattern.compile("refund\\s*\\.\\s*update\\(\\)");
     private static final Pattern METHOD = Pattern.compile(
             "(?m)^ {4,8}(?!return |throw |else |new )[\\w<>?@.,\\[\\] ]*\\b\\w+>* (\\w+)\\([^;{]*?\\{$");
 
@@ -58,7 +58,8 @@ class RowWritersTest {
         try (Stream<Path> modules = Files.list(HOME)) {
             for (Path module : Stream.concat(Stream.of(HOME), modules).toList()) {
                 Path sources = module.resolve("src/main/java");
-                if (Files.isDirectory(sources)) {
+                // The benchmark's other contenders have tables of their own.
+if (Files.isDirectory(sources) && !module.endsWith("benchmark")) {
                     try (Stream<Path> all = Files.walk(sources)) {
                         all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
                     }

@@ -5,17 +5,20 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.observation.ObservationLog;
-import dev.refundfence.observation.UnreadEvidence;
+import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -23,6 +26,7 @@ import org.jooq.impl.DSL;
 /** Looks at the rows, and moves time by changing them. */
 public final class Rows {
     private final Transactions transactions;
+    private final Map<Long, RefundKey> keys = new ConcurrentHashMap<>();
 
     Rows(Transactions transactions) {
         this.transactions = transactions;
@@ -32,9 +36,22 @@ public final class Rows {
         return transactions.read(sql -> sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId)));
     }
 
+    /** Remembered, so that a step which a test holds at its first transaction is not held at this one. */
+    public RefundKey key(long jobId) {
+        return keys.computeIfAbsent(jobId, id -> Jobs.key(job(id)));
+    }
+
+    void remember(long jobId, RefundKey key) {
+        keys.put(jobId, key);
+    }
+
+    RefundHistory history(long jobId) {
+        return transactions.read(sql -> LockedRefund.lock(sql, jobId).history());
+    }
+
     long jobId(RefundKey key) {
         return transactions.read(
-                sql -> Objects.requireNonNull(Jobs.find(sql, key)).row().getId());
+                sql -> Objects.requireNonNull(Jobs.find(sql, key)).getId());
     }
 
     public PaymentsRecord paymentOf(long jobId) {
@@ -43,7 +60,8 @@ public final class Rows {
     }
 
     public RefundAttemptsRecord attempt(Fence fence) {
-        return transactions.read(sql -> sql.fetchSingle(REFUND_ATTEMPTS, Attempts.of(fence)));
+        return transactions.read(sql -> sql.fetchSingle(
+                REFUND_ATTEMPTS, REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString())));
     }
 
     /** All claims of a refund that were ever given, oldest first. */
@@ -101,7 +119,8 @@ public final class Rows {
 
     /** What was heard about a refund, as "send 1 succeeded": kind, the attempt that heard it, outcome. In the order of storing. */
     public List<String> observations(long jobId) {
-        return transactions.read(sql -> ObservationLog.matchedTo(sql, jobId)).stream()
+        return history(jobId).observations().stream()
+                .sorted(Comparator.comparing(Observation::id))
                 .map(heard -> "%s %s %s"
                         .formatted(
                                 heard.kind(), heard.attempt(), heard.outcome().word()))
@@ -128,9 +147,13 @@ public final class Rows {
         isDue(jobId);
     }
 
-    /** The ids of what nobody weighed. */
+    /** The ids of the unread observations. */
     public List<Long> unread(long jobId) {
-        return transactions.read(sql -> UnreadEvidence.ids(sql, jobId));
+        return transactions.read(sql -> sql.select(UNREAD_EVIDENCE.OBSERVATION_ID)
+                .from(UNREAD_EVIDENCE)
+                .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId))
+                .orderBy(UNREAD_EVIDENCE.OBSERVATION_ID)
+                .fetch(UNREAD_EVIDENCE.OBSERVATION_ID));
     }
 
     public void isDue(long jobId) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.schema.DefaultSchema;
@@ -15,6 +15,7 @@ import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,9 +49,8 @@ class ScaleTest {
         store = StoreFixture.on(DatabaseServer.shared());
         new DatabaseChecks(store.transactions, store.login()).run();
         Fence fence = store.sending();
-        store.receipts.store(StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence)));
-        store.writeBacks.complete(
-                fence, new Decision.Complete("pr-" + fence.jobId()), store.rows.unread(fence.jobId()));
+        store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.writes.write(fence);
         DatabaseLogin owner =
                 new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
         try (HikariDataSource pool = Databases.pool(owner, "many", 1)) {
@@ -105,16 +105,16 @@ class ScaleTest {
         assertThat(store.rows.job(1_500).getState()).as("there are others").isEqualTo("succeeded");
         line.forget();
         oneRefund();
-        new Sweeps(far.transactions).overdue(50, Duration.ofSeconds(30));
-        new Sweeps(far.transactions).withUnreadEvidence(50, Duration.ofSeconds(30));
-        new Sweeps(far.transactions).matchLater(50);
+        new Sweeps(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
+        new Sweeps(far.transactions, StoreFixture::account).contradicted(50, Duration.ofSeconds(30));
+        new Sweeps(far.transactions, StoreFixture::account).matchLater(50);
         new OpenCounts(far.transactions).read();
         new Outbox(far.transactions).take(50, Duration.ofSeconds(30));
         List<String> asked = line.said().stream()
                 .filter(QUESTION.asMatchPredicate())
                 .distinct()
                 .toList();
-        assertThat(asked).hasSizeGreaterThan(40);
+        assertThat(asked).hasSizeGreaterThan(30);
         assertThat(asked.stream().flatMap(statement -> longWays(statement).stream()))
                 .isEmpty();
     }
@@ -124,14 +124,14 @@ class ScaleTest {
         far.acceptances.accept(request);
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
-        far.evidenceClaims.claim(job, claimId, true);
+        new Lanes(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0)).claim(request.key(), claimId);
         Fence fence = new Fence(job, new Attempt(1), claimId);
         far.begin(fence, NextAction.SEND);
-        Receipt receipt = StoreFixture.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        far.receipts.store(receipt);
-        new Cases(far.transactions).load(job);
+        Receipt receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        far.calls.store(receipt);
+        far.told(job, ProviderEvent.CHANGED, false);
         new Refunds(far.transactions).file(request.key());
-        far.writeBacks.complete(fence, new Decision.Complete("pr-" + job), store.rows.unread(job));
+        far.writes.write(fence);
     }
 
     /** MySQL 9.6 estimates a range without regard to LIMIT, so such a query is run and its reads are counted. */

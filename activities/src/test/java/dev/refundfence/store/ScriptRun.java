@@ -8,6 +8,7 @@ import dev.refundfence.model.Script.Line;
 import dev.refundfence.model.Script.Outcome;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
+import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,10 +95,14 @@ final class ScriptRun implements AutoCloseable {
                         replays.key().length(),
                         replays.key().life(),
                         Resend.EXECUTES_FAILED_AGAIN);
-            case NO_PROMISE ->
+            case NO_PROMISE, NO_LOOK_UP ->
                 new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
         };
-        return replays.with(key);
+        // In the model a polling interval holds nothing up.
+        Patience usual = replays.patience();
+        Patience patience = new Patience(
+                usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
+        return new ProviderContract(key, replays.lookup(), patience, replays.wire(), replays.terms());
     }
 
     @Override

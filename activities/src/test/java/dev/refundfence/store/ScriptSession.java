@@ -9,24 +9,18 @@ final class ScriptSession {
     static final Duration LEASE = Duration.ofMinutes(10);
 
     final Claims claims;
-    final WeighClaims weighClaims;
-    final Verifications verifications;
     final Calls calls;
-    final Receipts receipts;
-    final WriteBacks writeBacks;
-    final LateWrites lateWrites;
+    final Writes writes;
+    final Events events;
     final Resolutions resolutions;
     final Cancels cancels;
 
     ScriptSession(Transactions transactions, ProviderContract contract) {
         Claims.Holder holder = new Claims.Holder("worker-1", LEASE);
         claims = new Claims(transactions, holder, StoreFixture::account);
-        weighClaims = new WeighClaims(transactions, holder);
-        verifications = new Verifications(transactions, holder, StoreFixture::account);
-        calls = new Calls(transactions, provider -> contract, StoreFixture::account);
-        receipts = new Receipts(transactions);
-        writeBacks = new WriteBacks(transactions, holder.worker());
-        lateWrites = new LateWrites(transactions, holder.worker());
+        calls = new Calls(transactions, provider -> contract, StoreFixture::account, LEASE);
+        writes = new Writes(transactions, holder.worker(), provider -> contract);
+        events = new Events(transactions);
         resolutions = new Resolutions(transactions, provider -> contract);
         cancels = new Cancels(transactions);
     }

@@ -2,16 +2,28 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.model.Answer;
+import dev.refundfence.model.Due;
+import dev.refundfence.model.Event;
+import dev.refundfence.model.Kind;
+import dev.refundfence.model.Operation;
+import dev.refundfence.model.Operation.Holder;
+import dev.refundfence.model.Resolve;
 import dev.refundfence.model.Script;
+import dev.refundfence.model.Standing;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.ScriptRun.Difference;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,54 +39,111 @@ class ScriptTest {
     private static final Long ONE = Long.getLong("scripts.seed");
     private static final long FROM = Long.getLong("scripts.from", System.currentTimeMillis());
 
+    private static StoreFixture mysql;
+
+    @BeforeAll
+    static void open() {
+        mysql = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        mysql.close();
+    }
+
     @Test
     void mysql_answers_as_the_model_does() {
-        play(DatabaseServer.shared(), 60, Script::of);
+        play(mysql, 60, Script::of);
     }
 
     @Test
     void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
-        play(DatabaseServer.shared(), 30, Script::concurrent);
+        play(mysql, 30, Script::concurrent);
     }
 
     @Test
     void mariadb_answers_as_the_model_does() {
-        play(DatabaseServer.sharedEmbedded(), 20, Script::of);
+        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
+            play(mariadb, 20, Script::of);
+        }
     }
 
     @Test
     @Tag("long")
     @Tag("model")
     void mysql_answers_as_the_model_does_in_thousands_of_stories() {
-        play(DatabaseServer.shared(), 2_200, Script::of);
-        play(DatabaseServer.shared(), 400, Script::concurrent);
+        play(mysql, 2_200, Script::of);
+        play(mysql, 400, Script::concurrent);
     }
 
     @Test
     @Tag("long")
     @Tag("mariadb")
     void mariadb_answers_as_the_model_does_in_thousands_of_stories() {
-        play(DatabaseServer.sharedEmbedded(), 1_500, Script::of);
-        play(DatabaseServer.sharedEmbedded(), 400, Script::concurrent);
+        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
+            play(mariadb, 1_500, Script::of);
+            play(mariadb, 400, Script::concurrent);
+        }
     }
 
-    private static void play(DatabaseServer server, int usually, LongFunction<Script> told) {
+    // Random stories seldom get as far as the next two.
+    @Test
+    void a_hint_of_a_bounce_is_read_after_a_person_overrules_a_failure() {
+        Holder sender = new Holder(1, 1, Kind.SEND);
+        Standing after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Write(sender, Resolve.FAIL),
+                new Operation.Tell(Event.SUCCESS_PROOF),
+                new Operation.Tell(Event.FAILURE_HINT),
+                new Operation.Resolving(
+                        new Operation.Look(RefundState.FAILED, 1), Resolution.CONFIRM_SUCCEEDED, false)));
+
+        assertThat(after.refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(after.unread()).isEqualTo(Event.FAILURE_HINT.bit());
+        assertThat(after.refund().due()).isEqualTo(Due.NOW);
+    }
+
+    @Test
+    void a_retry_after_outlasts_a_claim_that_a_proof_brought_forward() {
+        Holder sender = new Holder(1, 1, Kind.SEND);
+        Standing after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Begin(sender),
+                new Operation.Hear(sender, Answer.THROTTLED),
+                new Operation.Write(sender, Resolve.SEND_NEXT),
+                new Operation.Tell(Event.FAILURE_PROOF),
+                new Operation.Claim(2),
+                new Operation.Write(new Holder(2, 2, Kind.RECONCILE), Resolve.LOOK_UP_NEXT),
+                new Operation.Tell(Event.SUCCESS_HINT)));
+
+        assertThat(after.refund().attempt()).isEqualTo(2);
+        assertThat(after.refund().due()).isEqualTo(Due.AFTER_RETRY_AFTER);
+    }
+
+    private static Standing after(List<Operation> operations) {
+        ScriptedRefund refund = new ScriptedRefund(mysql);
+        var session =
+                new ScriptedOperation(new ScriptSession(mysql.transactions, StoreFixture.CONTRACT), refund, mysql);
+        operations.forEach(session::carryOut);
+        return refund.standing(mysql.transactions);
+    }
+
+    private static void play(StoreFixture store, int usually, LongFunction<Script> told) {
         long[] seeds = seeds(usually);
         Tally tally = new Tally();
-        try (StoreFixture store = StoreFixture.on(server)) {
-            Together.run(IntStream.range(0, THREADS)
-                    .mapToObj(thread -> Together.call(() -> {
-                        try (ScriptRun run = new ScriptRun(store)) {
-                            for (int place = thread; place < seeds.length; place += THREADS) {
-                                tally.add(run, told.apply(seeds[place]));
-                            }
-                            return thread;
+
+        Together.run(IntStream.range(0, THREADS)
+                .mapToObj(thread -> Together.call(() -> {
+                    try (ScriptRun run = new ScriptRun(store)) {
+                        for (int place = thread; place < seeds.length; place += THREADS) {
+                            tally.add(run, told.apply(seeds[place]));
                         }
-                    }))
-                    .toList());
-            tally.conclude(seeds);
-            assertThat(new Books(store.transactions).differences()).isEmpty();
-        }
+                        return thread;
+                    }
+                }))
+                .toList());
+        tally.conclude(seeds);
+        assertThat(new Books(store.transactions).differences()).isEmpty();
     }
 
     private static long[] seeds(int usually) {

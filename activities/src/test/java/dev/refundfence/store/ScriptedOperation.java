@@ -1,189 +1,141 @@
 package dev.refundfence.store;
 
 import dev.refundfence.model.Answer;
+import dev.refundfence.model.Event;
 import dev.refundfence.model.Kind;
 import dev.refundfence.model.Operation;
 import dev.refundfence.model.Resolve;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyAnswer;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.VerifyEnd;
-import dev.refundfence.refund.WeighAnswer;
 import dev.refundfence.refund.WriteAnswer;
 import java.time.Duration;
-import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 
 /** Carries out the model's operations with the real store, and puts its answers into the model's words. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
+
+    private static final Receipt.Heard WORDS = new Receipt.Heard("200", null, "{}");
 
     String carryOut(Operation operation) {
         return switch (operation) {
             case Operation.Claim claim -> claim(claim);
             case Operation.Begin begin -> begin(begin.holder());
             case Operation.Hear hear -> hear(hear.holder(), hear.answer());
-            case Operation.Write write -> write(write).word();
-            case Operation.LateWrite write -> write(write).word();
-            case Operation.Wake wake -> wake(wake).word();
+            case Operation.Write write -> write(write);
             case Operation.Resolving resolving -> resolve(resolving);
-            case Operation.Cancel cancel -> cancel(cancel);
+            case Operation.Cancel cancel ->
+                session.cancels.cancel(refund.key).getClass().getSimpleName();
             case Operation.Tell tell -> tell(tell);
             case Operation.Pass pass -> pass(pass.time());
         };
     }
 
     private String claim(Operation.Claim claim) {
-        return switch (claim.kind()) {
-            case SEND, RECONCILE -> call(claim);
-            case WEIGH -> weigh(claim);
-            case VERIFY -> verify(claim);
-        };
-    }
-
-    private String call(Operation.Claim claim) {
-        return switch (session.claims.claim(refund.id, refund.claim(claim.claim()), true)) {
-            case ClaimAnswer.Claimed c -> c.action().word() + " " + c.fence().attempt();
-            case ClaimAnswer.Spent s -> "spent";
-            case ClaimAnswer.Busy b -> "busy";
-            case ClaimAnswer.NotDue n -> "not due";
-            case ClaimAnswer.InReview r -> "in review";
-            case ClaimAnswer.Closed c -> "closed";
-            case ClaimAnswer.Paused p -> p.toString();
-            case ClaimAnswer.NeedsGate g -> g.toString();
-            // Asked with the id of a claim that weighs, it gets that one's answer back.
-            case ClaimAnswer.Weigh w ->
-                w.claim().next().word() + " " + w.claim().fence().attempt();
-            // An ordinary claim does not look at evidence; EvidenceClaims does.
-            case ClaimAnswer.Verify v -> v.toString();
-            case ClaimAnswer.Unread u -> u.toString();
-        };
-    }
-
-    private String weigh(Operation.Claim claim) {
-        return switch (session.weighClaims.claim(refund.id, refund.claim(claim.claim()))) {
-            case WeighAnswer.Weighing w -> w.next().word() + " " + w.fence().attempt();
-            case WeighAnswer.Spent s -> "spent";
-            case WeighAnswer.Busy b -> "busy";
-            case WeighAnswer.NeedsClaim c -> "needs a claim";
-            case WeighAnswer.NothingToWeigh n -> "nothing to weigh";
-        };
-    }
-
-    private String verify(Operation.Claim claim) {
-        return switch (session.verifications.claim(refund.id, refund.claim(claim.claim()), true)) {
-            case Verifying v ->
-                "verifying " + v.fence().attempt() + " " + v.closedAs().word();
-            case VerifyAnswer.Spent s -> "spent";
-            case VerifyAnswer.Busy b -> "busy";
-            case VerifyAnswer.NotDue n -> "not due";
-            case VerifyAnswer.NothingToVerify n -> "nothing to verify";
-            case VerifyAnswer.Paused p -> p.toString();
-            case VerifyAnswer.NeedsGate g -> g.toString();
-        };
+        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()), provider -> true);
+        return answer.fence() == null
+                ? answer.result().word()
+                : answer.refund().nextAction().word() + " " + answer.fence().attempt();
     }
 
     private String begin(Operation.Holder holder) {
-        BeginAnswer answer = holder.kind() == Kind.VERIFY
-                ? session.calls.beginVerify(verifying(holder), ScriptSession.LEASE)
-                : session.calls.begin(fence(holder), kind(holder), order -> "request of " + order.providerKey());
-        return answer.getClass().getSimpleName();
+        BeginAnswer answer =
+                session.calls.begin(fence(holder), kind(holder), order -> "request of " + order.providerKey());
+        return answer instanceof BeginAnswer.Refused refused ? refused.reason().word() : "begun";
     }
 
     private String hear(Operation.Holder holder, Answer answer) {
-        ProviderOutcome outcome = outcome(answer);
-        if (!isReceipt(answer)) {
-            session.calls.heard(fence(holder), outcome);
-            return "kept";
-        }
-        Receipt receipt = StoreFixture.receipt(fence(holder), kind(holder), outcome);
-        return switch (session.receipts.store(receipt)) {
-            case ReceiptAnswer.Stored stored -> {
-                refund.heard(holder.attempt(), stored.observationId());
-                yield stored.superseded() ? "stored, superseded" : "stored";
-            }
-            case ReceiptAnswer.SeenBefore seen -> "seen before";
-        };
-    }
-
-    private static boolean isReceipt(Answer answer) {
-        return answer != Answer.NOT_SENT && answer != Answer.UNKNOWN;
+        return session.calls
+                .store(new Receipt(
+                        refund.key, fence(holder), kind(holder), outcome(answer), answer.isHeard() ? WORDS : null))
+                .name();
     }
 
     private ProviderOutcome outcome(Answer answer) {
         return switch (answer) {
-            case SUCCEEDED, SUCCEEDED_ANEW -> succeeded();
-            case FAILED -> failed();
-            case PENDING -> new ProviderOutcome.Pending(refundId(), "in the queue");
+            case SUCCEEDED -> new ProviderOutcome.Succeeded(refundId(false));
+            case SUCCEEDED_ANEW -> new ProviderOutcome.Succeeded(refundId(true));
+            case FAILED -> new ProviderOutcome.Failed(refundId(false), "account_closed");
+            case PENDING -> new ProviderOutcome.Pending(refundId(false), "in the queue");
             case DECLINED -> new ProviderOutcome.Declined("card_gone");
             case NOT_FOUND -> new ProviderOutcome.NotFound("key");
             case NOT_SENT -> new ProviderOutcome.NotSent("refused");
             case UNKNOWN -> new ProviderOutcome.Unknown("timeout");
-            case NONE, KEY_TOO_OLD -> throw new IllegalArgumentException("nobody hears " + answer);
+            case THROTTLED -> new ProviderOutcome.NotSent("too_many_requests", Duration.ofHours(1));
+            case NONE -> throw new IllegalArgumentException("nobody hears " + answer);
         };
     }
 
-    private WriteAnswer write(Operation.Write write) {
-        List<Long> weighed = refund.observations(write.weighed());
-        if (write.holder().kind() == Kind.VERIFY) {
-            return session.verifications.end(verifying(write.holder()), end(write.resolve()), weighed);
-        }
-        Fence fence = fence(write.holder());
-        Why why = new Why(write.notSent(), "as the script says", null);
-        return switch (write.resolve()) {
-            case COMPLETE -> session.writeBacks.complete(fence, new Decision.Complete(refundId()), weighed);
-            case SEND_NEXT, LOOK_UP_NEXT -> session.writeBacks.reschedule(fence, reschedule(write, why), weighed);
-            case FAIL -> session.writeBacks.fail(fence, new Decision.Fail("card_gone"), weighed);
-            case REVIEW ->
-                session.writeBacks.moveToReview(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why), weighed);
-            case NOTHING, RETURN, WEIGH, ALERT, KEEP ->
-                throw new IllegalArgumentException("no holder of an open refund writes " + write.resolve());
-        };
+    /** Takes the model's decision, and tells what the real policy read and whether it would have booked. */
+    private String write(Operation.Write write) {
+        StringBuilder read = new StringBuilder();
+        WriteAnswer answer = session.writes.write(
+                fence(write.holder()),
+                (locked, contract) -> {
+                    read.append(reading(locked, Writes.judgeOpen(locked, contract) instanceof Decision.Complete));
+                    return decision(write.resolve(), locked);
+                },
+                (locked, contract) -> {
+                    read.append(reading(locked, Writes.judgeClosed(locked, contract) instanceof VerifyEnd.Bounced));
+                    return end(write.resolve());
+                });
+        return answer.result().word() + read;
     }
 
-    private static Decision.Reschedule reschedule(Operation.Write write, Why why) {
-        NextAction next = write.resolve() == Resolve.SEND_NEXT ? NextAction.SEND : NextAction.RECONCILE;
-        return new Decision.Reschedule(next, Duration.ZERO, why);
+    private String reading(LockedRefund locked, boolean books) {
+        ProviderOutcome last = locked.history().lastOutcome();
+        String word = isAnew(last) ? Answer.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
+        return " on " + word + (books ? ", to be booked" : "");
+    }
+
+    private boolean isAnew(ProviderOutcome outcome) {
+        return refundId(true).equals(outcome.namedRefundId());
+    }
+
+    private Decision decision(Resolve resolve, LockedRefund locked) {
+        Why why = Why.because("as the script says");
+        boolean anew = locked.history().observations().stream().anyMatch(heard -> isAnew(heard.outcome()));
+        return switch (resolve) {
+            case COMPLETE -> new Decision.Complete(refundId(anew));
+            case SEND_NEXT -> new Decision.Reschedule(NextAction.SEND, Duration.ZERO, why);
+            case LOOK_UP_NEXT -> new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why);
+            case FAIL -> new Decision.Fail("card_gone");
+            case REVIEW -> new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why);
+            case RETURN, AGREE, ALERT, PAID_TWICE, ASK_LATER, GIVE_UP ->
+                throw new IllegalArgumentException("no holder of an open refund writes " + resolve);
+        };
     }
 
     private static VerifyEnd end(Resolve resolve) {
         return switch (resolve) {
             case RETURN -> new VerifyEnd.Bounced("account_closed");
             case ALERT -> new VerifyEnd.Confirmed();
-            case KEEP -> new VerifyEnd.Unconfirmed(Duration.ZERO);
-            case WEIGH -> new VerifyEnd.GivenUp();
-            case NOTHING, COMPLETE, SEND_NEXT, LOOK_UP_NEXT, FAIL, REVIEW ->
+            case AGREE -> new VerifyEnd.Refuted();
+            case PAID_TWICE -> new VerifyEnd.PaidTwice();
+            case ASK_LATER -> new VerifyEnd.Unconfirmed(Duration.ZERO);
+            case GIVE_UP -> new VerifyEnd.GivenUp();
+            case COMPLETE, SEND_NEXT, LOOK_UP_NEXT, FAIL, REVIEW ->
                 throw new IllegalArgumentException("no verify ends by " + resolve);
         };
-    }
-
-    private WriteAnswer write(Operation.LateWrite write) {
-        List<Long> weighed = refund.observations(write.weighed());
-        return write.resolve() == Resolve.RETURN
-                ? session.lateWrites.markReturned(seen(write.look()), "account_closed", weighed)
-                : session.lateWrites.acknowledge(seen(write.look()), weighed);
-    }
-
-    private WriteAnswer wake(Operation.Wake wake) {
-        return wake.bears()
-                ? session.lateWrites.reopen(seen(wake.look()), "new evidence")
-                : session.lateWrites.acknowledge(seen(wake.look()), refund.observations(wake.weighed()));
     }
 
     /** Looking again needs no second person; everything else is judged at the proposal and again at the approval. */
     private String resolve(Operation.Resolving resolving) {
         Resolution resolution = resolving.resolution();
-        Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved(refundId(), null) : null;
+        Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
+                ? new Proposal.Moved(refundId(resolving.anew()), null)
+                : null;
         // Words of its own: the same words again would be the same resolution, which the model does not know.
         Proposal.Grounds grounds = new Proposal.Grounds("seen", "line " + UUID.randomUUID() + " of the script");
         Proposal proposal = new Proposal(seen(resolving.look()), resolution, grounds, moved, "ann");
@@ -209,25 +161,19 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    private String cancel(Operation.Cancel cancel) {
-        return switch (session.cancels.cancel(refund.key, new Attempt(cancel.attempt()))) {
-            case CancelAnswer.Cancelled c -> "cancelled";
-            case CancelAnswer.Closed c -> "closed";
-            case CancelAnswer.InProgress p -> "in progress";
-            case CancelAnswer.AlreadyBegun b -> "already begun";
-            case CancelAnswer.NotFound n -> "not found";
-            case CancelAnswer.SignatureInvalid s -> "signature invalid";
-        };
-    }
-
     private String tell(Operation.Tell tell) {
-        long observation = switch (tell.event()) {
-            case SUCCESS_PROOF -> store.told(refund.id, succeeded(), true);
-            case FAILURE_PROOF -> store.told(refund.id, failed(), true);
-            case SUCCESS_HINT -> store.told(refund.id, succeeded(), false);
-            case FAILURE_HINT -> store.told(refund.id, failed(), false);
-        };
-        refund.told(tell.event(), observation);
+        Event event = tell.event();
+        boolean proof = event == Event.SUCCESS_PROOF || event == Event.FAILURE_PROOF;
+        ProviderOutcome outcome =
+                outcome(event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT ? Answer.SUCCEEDED : Answer.FAILED);
+        EventAnswer answer = session.events.store(
+                new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
+                new ProviderEvent(
+                        refund.id + "-" + event,
+                        new ProviderEvent.About(refund.providerKey, null),
+                        order -> outcome,
+                        WORDS));
+        refund.told(event, ((EventAnswer.Matched) answer).observationId());
         return "stored";
     }
 
@@ -235,28 +181,24 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         String job = " WHERE id = " + refund.id;
         String attempts = " WHERE job_id = " + refund.id;
         switch (time) {
-            case LEASE -> {
+            case LEASE ->
                 store.rows.execute("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND" + job
                         + " AND lease_until IS NOT NULL");
+            case CLAIM ->
                 store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR" + attempts);
-            }
             case FLIGHT ->
                 store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL 2 HOUR" + attempts);
             case KEY ->
                 store.rows.execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL 30 HOUR" + job);
-            case DUE -> store.rows.isDue(refund.id);
-            case WAITS ->
-                store.rows.execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 DAY" + job);
+            case RETRY_AFTER ->
+                store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at - INTERVAL 2 HOUR,"
+                        + " not_before = not_before - INTERVAL 2 HOUR" + job);
         }
         return "passed";
     }
 
     private Fence fence(Operation.Holder holder) {
         return new Fence(refund.id, new Attempt(holder.attempt()), refund.claim(holder.claim()));
-    }
-
-    private Verifying verifying(Operation.Holder holder) {
-        return new Verifying(fence(holder), holder.closedAs());
     }
 
     private static NextAction kind(Operation.Holder holder) {
@@ -267,15 +209,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return new Seen(refund.id, look.state(), new Attempt(look.attempt()));
     }
 
-    private String refundId() {
-        return "pr-" + refund.id;
-    }
-
-    private ProviderOutcome succeeded() {
-        return new ProviderOutcome.Succeeded(refundId());
-    }
-
-    private ProviderOutcome failed() {
-        return new ProviderOutcome.Failed(refundId(), "account_closed");
+    private String refundId(boolean anew) {
+        return (anew ? "second-" : "pr-") + refund.id;
     }
 }

@@ -2,24 +2,26 @@ package dev.refundfence.store;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.model.Answer;
+import dev.refundfence.model.Due;
 import dev.refundfence.model.Event;
 import dev.refundfence.model.Kind;
-import dev.refundfence.model.Resolve;
 import dev.refundfence.model.Standing;
-import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jooq.DSLContext;
@@ -35,59 +37,28 @@ final class ScriptedRefund {
     private static final Field<Integer> BUSINESS_ROWS =
             DSL.field(DSL.selectCount().from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID)));
 
-    private static final Map<String, Resolve> ENDINGS = Map.of(
-            Cause.COMPLETED.word(),
-            Resolve.COMPLETE,
-            Cause.CONFIRM_SUCCEEDED.word(),
-            Resolve.COMPLETE,
-            Cause.RESCHEDULED.word(),
-            Resolve.LOOK_UP_NEXT,
-            Cause.FAILED.word(),
-            Resolve.FAIL,
-            Cause.REVIEW.word(),
-            Resolve.REVIEW,
-            Cause.RETURNED.word(),
-            Resolve.RETURN,
-            "confirmed",
-            Resolve.ALERT,
-            "unconfirmed",
-            Resolve.KEEP,
-            "late_evidence_unconfirmed",
-            Resolve.WEIGH);
-
     final long id;
     final RefundKey key;
+    final String providerKey;
     private final Map<Integer, UUID> claims = new ConcurrentHashMap<>();
-    private final Map<Integer, Long> evidence = new ConcurrentHashMap<>();
+    private final Map<Long, Event> events = new ConcurrentHashMap<>();
 
     ScriptedRefund(StoreFixture store) {
         RefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
         id = ((AcceptAnswer.Accepted) store.acceptances.accept(request))
                 .refund()
-                .status()
                 .jobId();
         key = request.key();
+        providerKey =
+                store.transactions.read(sql -> Jobs.find(sql, request.key())).getProviderKey();
     }
 
     UUID claim(int number) {
         return claims.computeIfAbsent(number, any -> UUID.randomUUID());
     }
 
-    /** The reply to an attempt was stored. */
-    void heard(int attempt, long observation) {
-        evidence.put(Event.bitOfReply(attempt), observation);
-    }
-
     void told(Event event, long observation) {
-        evidence.put(event.bit(), observation);
-    }
-
-    /** The observations of a set of the model's. */
-    List<Long> observations(int set) {
-        return evidence.entrySet().stream()
-                .filter(piece -> (set & piece.getKey()) != 0)
-                .map(Map.Entry::getValue)
-                .toList();
+        events.put(observation, event);
     }
 
     Standing standing(Transactions transactions) {
@@ -97,7 +68,7 @@ final class ScriptedRefund {
     /** After every operation, so in as few questions as will do. */
     private Standing standing(DSLContext sql) {
         Record row = sql.select(REFUND_JOBS.fields())
-                .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS)
+                .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS, DatabaseClock.NOW)
                 .from(REFUND_JOBS)
                 .join(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
@@ -113,7 +84,9 @@ final class ScriptedRefund {
                         kind(row.get(REFUND_JOBS.NEXT_ACTION)),
                         Math.toIntExact(row.get(REFUND_JOBS.ATTEMPT)),
                         number(row.get(REFUND_JOBS.CLAIM_ID)),
-                        row.get(REFUND_JOBS.FIRST_SENT_AT) != null),
+                        row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
+                        due(row, REFUND_JOBS.NEXT_RUN_AT),
+                        due(row, REFUND_JOBS.NOT_BEFORE) == Due.AFTER_RETRY_AFTER),
                 new Standing.Books(
                         amounts(row.get(PAYMENTS.RESERVED_MINOR)),
                         amounts(row.get(PAYMENTS.REFUNDED_MINOR)),
@@ -126,17 +99,26 @@ final class ScriptedRefund {
         return Math.toIntExact(minor / AMOUNT);
     }
 
-    /** What the script does not know of shows as a bit of its own. */
-    private int unread(DSLContext sql) {
-        int set = 0;
-        for (long observation : UnreadEvidence.ids(sql, id)) {
-            set |= evidence.entrySet().stream()
-                    .filter(piece -> piece.getValue() == observation)
-                    .mapToInt(Map.Entry::getKey)
-                    .findFirst()
-                    .orElse(1 << 30);
+    private static Due due(Record row, Field<Instant> time) {
+        if (row.get(time) == null) {
+            return Due.NEVER;
         }
-        return set;
+        return row.get(time).isAfter(row.get(DatabaseClock.NOW)) ? Due.AFTER_RETRY_AFTER : Due.NOW;
+    }
+
+    private int unread(DSLContext sql) {
+        return sql
+                .select(PROVIDER_OBSERVATIONS.ID, PROVIDER_OBSERVATIONS.ATTEMPT)
+                .from(UNREAD_EVIDENCE)
+                .join(PROVIDER_OBSERVATIONS)
+                .on(PROVIDER_OBSERVATIONS.ID.eq(UNREAD_EVIDENCE.OBSERVATION_ID))
+                .where(UNREAD_EVIDENCE.JOB_ID.eq(id))
+                .fetch()
+                .stream()
+                .mapToInt(row -> row.value2() == null
+                        ? events.get(row.value1()).bit()
+                        : Event.bitOfReply(row.value2().intValue()))
+                .sum();
     }
 
     private Standing.Claim claim(RefundAttemptsRecord row) {
@@ -144,8 +126,8 @@ final class ScriptedRefund {
                 number(row.getClaimId()),
                 kind(row.getKind()),
                 row.getCalledAt() != null,
-                heard(row.getHeard()),
-                ended(row.getEndedAs()));
+                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0 ? Answer.THROTTLED : heard(row.getHeard()),
+                Objects.requireNonNullElse(row.getEndedAs(), ""));
     }
 
     private int number(@Nullable String claimId) {
@@ -166,13 +148,5 @@ final class ScriptedRefund {
     private static Answer heard(@Nullable String word) {
         Answer answer = word == null ? Answer.NONE : Answer.valueOf(word.toUpperCase(Locale.ROOT));
         return answer == Answer.UNKNOWN ? Answer.NONE : answer;
-    }
-
-    private static String ended(@Nullable String word) {
-        if (word == null) {
-            return Resolve.NOTHING.name();
-        }
-        Resolve ending = ENDINGS.get(word);
-        return word.equals(Cause.TAKEN_OVER.word()) ? Standing.TAKEN_OVER : String.valueOf(ending);
     }
 }

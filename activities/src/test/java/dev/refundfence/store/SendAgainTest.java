@@ -12,7 +12,6 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Seen;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,8 @@ class SendAgainTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final Calls calls = new Calls(store.transactions, provider -> CONTRACT, StoreFixture::account);
+    private final Calls calls =
+            new Calls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
     private ResolutionAnswer sendAgain(Seen review, ProviderContract contract) {
         return new Resolutions(store.transactions, provider -> contract)
@@ -63,11 +63,8 @@ class SendAgainTest {
 
         Fence lookUp = store.claimed(review.jobId());
         store.begin(lookUp, NextAction.RECONCILE);
-        calls.heard(lookUp, new ProviderOutcome.NotFound("list"));
-        store.writeBacks.moveToReview(
-                lookUp,
-                new Decision.Review(ReviewReason.INSUFFICIENT_BALANCE, Decision.Why.because("refused")),
-                List.of());
+        store.heard(lookUp, new ProviderOutcome.NotFound("list"));
+        store.write(lookUp, new Decision.Review(ReviewReason.INSUFFICIENT_BALANCE, Decision.Why.because("refused")));
         sendAgain(StoreFixture.seen(lookUp, RefundState.MANUAL_REVIEW), CONTRACT);
         assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("send");
     }

@@ -3,7 +3,6 @@ package dev.refundfence.store;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.observation.NewObservation;
 import dev.refundfence.observation.ObservationLog;
-import dev.refundfence.observation.UnreadEvidence;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
@@ -33,12 +32,15 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.refund.Seen;
+import dev.refundfence.refund.VerifyEnd;
+import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +59,9 @@ public final class StoreFixture implements AutoCloseable {
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
             new Terms(false, Terms.FOR_EVER, true, Map.of("TWD", 0)));
 
+    /** So long that a slow machine refuses no call. */
+    public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
+
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static Supplier<DatabaseServer> usual = DatabaseServer::shared;
 
@@ -72,12 +77,9 @@ public final class StoreFixture implements AutoCloseable {
     final Payments payments;
     final Acceptances acceptances;
     public final Claims claims;
-    public final EvidenceClaims evidenceClaims;
     final Calls calls;
-    final Receipts receipts;
-    final WriteBacks writeBacks;
+    final Writes writes;
     final Cancels cancels;
-    final LateWrites lateWrites;
     final Resolutions resolutions;
 
     private StoreFixture(DatabaseServer server, SchemaAccess access, HikariDataSource pool) {
@@ -89,12 +91,9 @@ public final class StoreFixture implements AutoCloseable {
         payments = new Payments(transactions);
         acceptances = new Acceptances(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
-        evidenceClaims = evidenceClaims(Duration.ofSeconds(30));
-        calls = new Calls(transactions, StoreFixture::contract, StoreFixture::account);
-        receipts = new Receipts(transactions);
-        writeBacks = new WriteBacks(transactions, "worker-1");
+        calls = new Calls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
+        writes = new Writes(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancels(transactions);
-        lateWrites = new LateWrites(transactions, "worker-1");
         resolutions = new Resolutions(transactions, StoreFixture::contract);
     }
 
@@ -113,7 +112,7 @@ public final class StoreFixture implements AutoCloseable {
         try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
             DefaultSchema.DEFAULT_SCHEMA
                     .getTables()
-                    .forEach(table -> owner.truncate(table).execute());
+                    .forEach(table -> owner.deleteFrom(table).execute());
         }
         return access;
     }
@@ -151,15 +150,6 @@ public final class StoreFixture implements AutoCloseable {
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-    EvidenceClaims evidenceClaims(Duration lease) {
-        Claims.Holder holder = new Claims.Holder("worker-1", lease);
-        return new EvidenceClaims(
-                transactions,
-                claims(lease),
-                new WeighClaims(transactions, holder),
-                new Verifications(transactions, holder, StoreFixture::account));
-    }
-
     Claims claims(Duration lease) {
         return new Claims(transactions, new Claims.Holder("worker-1", lease), StoreFixture::account);
     }
@@ -191,17 +181,25 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     long accepted(String paymentId) {
-        AcceptAnswer answer = acceptances.accept(request(paymentId, 1_500));
-        return ((AcceptAnswer.Accepted) answer).refund().status().jobId();
+        RefundRequest request = request(paymentId, 1_500);
+        long jobId =
+                ((AcceptAnswer.Accepted) acceptances.accept(request)).refund().jobId();
+        rows.remember(jobId, request.key());
+        return jobId;
     }
 
-    ClaimAnswer claim(long jobId) {
-        return claims.claim(jobId, UUID.randomUUID(), true);
+    public ClaimAnswer claim(long jobId) {
+        return claim(jobId, UUID.randomUUID());
+    }
+
+    ClaimAnswer claim(long jobId, UUID claimId) {
+        return claims.claim(rows.key(jobId), claimId, provider -> true);
     }
 
     /** Claims it, for a send unless it was claimed before. */
     public Fence claimed(long jobId) {
-        return ((ClaimAnswer.Claimed) claim(jobId)).fence();
+        ClaimAnswer answer = claim(jobId);
+        return Objects.requireNonNull(answer.fence(), answer::toString);
     }
 
     /** An accepted refund with its first claim. */
@@ -226,14 +224,54 @@ public final class StoreFixture implements AutoCloseable {
         return calls.begin(fence, kind, order -> "request of " + order.providerKey());
     }
 
+    /** Stores the provider's answer to this claim's call. */
+    Calls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        return calls.store(receipt(fence, kind, outcome));
+    }
+
+    /** Stores how a call ended that got no answer, so that it leaves no observation. */
+    Calls.Stored heard(Fence fence, ProviderOutcome outcome) {
+        return calls.store(new Receipt(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
+    }
+
+    /** Begins this claim's call, stores that answer, and writes. */
+    WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        begin(fence, kind);
+        answered(fence, kind, outcome);
+        return writes.write(fence);
+    }
+
+    /** Writes this decision about an open refund, whatever the evidence says. */
+    public WriteAnswer write(Fence fence, Decision decision) {
+        return writes.write(fence, (refund, contract) -> decision, Writes::judgeClosed);
+    }
+
+    /** Writes this decision about a closed refund, whatever the evidence says. */
+    WriteAnswer write(Fence fence, VerifyEnd end) {
+        return writes.write(fence, Writes::judgeOpen, (refund, contract) -> end);
+    }
+
+    /** Takes a refund out of review, by a hint that says nothing about money. */
+    long reopened(long jobId) {
+        told(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
+        return jobId;
+    }
+
+    /** Tells that a booked refund bounced, and looks it up. */
+    long returned(long jobId) {
+        ProviderOutcome bounce = new ProviderOutcome.Failed("pr-" + jobId, "account_closed");
+        told(jobId, bounce, false);
+        conclude(claimed(jobId), NextAction.RECONCILE, bounce);
+        return jobId;
+    }
+
     /** A refund whose send was begun long ago and that a person must decide about. */
-    Seen inReview() {
+    public Seen inReview() {
         return toReview(sending());
     }
 
     Seen toReview(Fence fence) {
-        writeBacks.moveToReview(
-                fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")), List.of());
+        write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
         rows.sendsWereBegun(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }
@@ -241,21 +279,21 @@ public final class StoreFixture implements AutoCloseable {
     /** A refund that was sent and booked. */
     Seen closedAsSucceeded() {
         Fence fence = sending();
-        writeBacks.complete(fence, new Decision.Complete("pr-" + fence.jobId()), List.of());
+        write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return seen(fence, RefundState.SUCCEEDED);
     }
 
     /** A holder whose send was refused: only a refusal that was heard lets a begun send end as failed. */
     Fence refused() {
         Fence fence = sending();
-        calls.heard(fence, new Declined("card_gone"));
+        heard(fence, new Declined("card_gone"));
         return fence;
     }
 
     /** A refund that was sent and refused. */
     Seen closedAsFailed() {
         Fence fence = refused();
-        writeBacks.fail(fence, new Decision.Fail("card_gone"), List.of());
+        write(fence, new Decision.Fail("card_gone"));
         return seen(fence, RefundState.FAILED);
     }
 
@@ -263,9 +301,10 @@ public final class StoreFixture implements AutoCloseable {
         return new Seen(fence.jobId(), state, fence.attempt());
     }
 
-    /** An event of the provider about that refund, not weighed yet. Answers its id. */
+    /** An event of the provider about that refund, which takes effect as a webhook does. Answers its id. */
     public long told(long jobId, ProviderOutcome outcome, boolean verified) {
         return transactions.run(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, jobId);
             long id = ObservationLog.append(
                     sql,
                     new NewObservation(
@@ -274,12 +313,12 @@ public final class StoreFixture implements AutoCloseable {
                             NewObservation.About.job(jobId, null, null),
                             outcome,
                             new Receipt.Heard(outcome.word(), null, "{}")));
-            UnreadEvidence.add(sql, jobId, id);
+            Evidence.arrived(refund, refund.history().observation(id));
             return id;
         });
     }
 
-    /** As if everything that nobody weighed had waited for so long; {@code ago}: as in INTERVAL. The application's user may not. */
+    /** As if all unread evidence had waited for so long; {@code ago}: as in INTERVAL. The application's user may not. */
     public void wasTold(long jobId, String ago) {
         asOwner("UPDATE unread_evidence SET since = since - INTERVAL " + ago + " WHERE job_id = " + jobId);
     }
@@ -296,8 +335,13 @@ public final class StoreFixture implements AutoCloseable {
         return new Succeeded("pr-" + fence.jobId());
     }
 
-    public static Receipt receipt(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        return new Receipt(fence, kind, outcome, new Receipt.Heard("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+    public Receipt receipt(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        return new Receipt(
+                rows.key(fence.jobId()),
+                fence,
+                kind,
+                outcome,
+                new Receipt.Heard("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
     }
 
     /** A fence of that row that was never given. */

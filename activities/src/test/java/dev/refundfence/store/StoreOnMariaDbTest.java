@@ -46,7 +46,7 @@ class StoreOnMariaDbTest {
     class Ghost extends GhostTest {}
 
     @Nested
-    class LateWrite extends LateWriteTest {}
+    class Lane extends LanesTest {}
 
     @Nested
     class LostAck extends LostAckTest {}
@@ -73,10 +73,10 @@ class StoreOnMariaDbTest {
     class Verify extends VerifyTest {}
 
     @Nested
-    class Weigh extends WeighTest {}
+    class Receipts extends ReceiptTest {}
 
     @Nested
-    class WriteBack extends WriteBackTest {}
+    class Write extends WriteTest {}
 
     @Nested
     class Limits extends DailyLimitsTest {}

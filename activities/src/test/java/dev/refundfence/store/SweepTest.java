@@ -32,21 +32,21 @@ class SweepTest {
         store.close();
     }
 
-    private final Sweeps sweeps = new Sweeps(store.transactions);
+    private final Sweeps sweeps = new Sweeps(store.transactions, StoreFixture::account);
 
     /** What other tests of this class left is closed for the sweep. */
     @BeforeEach
     void nothingIsDue() {
         store.rows.execute("DELETE FROM unread_evidence");
         store.rows.execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 DAY, lease_until ="
-                + " CASE WHEN state = 'running' THEN UTC_TIMESTAMP(6) + INTERVAL 1 DAY END");
+                + " CASE WHEN claim_id IS NOT NULL THEN UTC_TIMESTAMP(6) + INTERVAL 1 DAY END");
         store.rows.execute(
                 "UPDATE provider_switches SET sends_paused = FALSE, changed_at = UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
     }
 
     private List<RefundKey> swept(int limit) {
         return sweeps.overdue(limit, Duration.ofSeconds(30)).stream()
-                .map(RefundRequest::key)
+                .map(overdue -> overdue.refund().key())
                 .toList();
     }
 
@@ -63,7 +63,7 @@ class SweepTest {
     }
 
     private static RefundKey key(long jobId) {
-        return StoredRefund.key(store.rows.job(jobId));
+        return store.rows.key(jobId);
     }
 
     @Test
@@ -120,11 +120,9 @@ class SweepTest {
         store.rows.changeTime(
                 store.rows.jobId(request.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
         assertThat(sweeps.overdue(10, Duration.ofSeconds(30)))
+                .extracting(Sweeps.Overdue::refund)
                 .containsExactly(new RefundRequest(
-                        request.key(),
-                        request.paymentId(),
-                        request.amount(),
-                        new RefundRequest.Extras(null, 2, Map.of())));
+                        request.key(), request.paymentId(), request.amount(), RefundRequest.Extras.NONE));
     }
 
     @Test
@@ -132,22 +130,22 @@ class SweepTest {
         long written = due("1 HOUR");
         long free = due("1 HOUR");
         List<RefundKey> found = store.transactions.run(sql -> {
-            Jobs.lock(sql, written);
+            LockedRefund.lock(sql, written);
             return swept(10);
         });
         assertThat(found).containsExactly(key(free));
     }
 
     private List<RefundKey> sweptForEvidence(int limit) {
-        return sweeps.withUnreadEvidence(limit, Duration.ofSeconds(30)).stream()
-                .map(RefundRequest::key)
+        return sweeps.contradicted(limit, Duration.ofSeconds(30)).stream()
+                .map(overdue -> overdue.refund().key())
                 .toList();
     }
 
     private long doubted(String since) {
         Seen success = store.closedAsSucceeded();
         store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
-        store.rows.execute("UPDATE refund_jobs SET next_run_at = NULL WHERE id = " + success.jobId());
+
         moveEvidence(success.jobId(), since);
         return success.jobId();
     }
@@ -161,14 +159,56 @@ class SweepTest {
     }
 
     @Test
-    void evidence_that_nobody_weighed_for_long_wakes_a_refund_in_any_state() {
+    void closed_refund_that_is_contradicted_for_long_is_swept() {
         long closed = doubted("31 SECOND");
         doubted("20 SECOND");
-        long review = store.inReview().jobId();
-        store.told(review, new Failed("pr-r", "bounced"), false);
-        moveEvidence(review, "1 MINUTE");
-        assertThat(sweptForEvidence(10)).containsExactlyInAnyOrder(key(closed), key(review));
-        assertThat(sweptForEvidence(10)).as("both were woken just now").isEmpty();
+        assertThat(sweptForEvidence(10)).containsExactly(key(closed));
+        assertThat(sweptForEvidence(10)).as("it was woken just now").isEmpty();
+    }
+
+    @Test
+    void closed_refund_that_is_held_is_swept_when_its_lease_is_over() {
+        long closed = store.claimed(doubted("1 HOUR")).jobId();
+        assertThat(sweptForEvidence(10)).isEmpty();
+        store.rows.leaseIsOver(closed);
+        assertThat(sweptForEvidence(10)).containsExactly(key(closed));
+    }
+
+    @Test
+    void review_that_evidence_has_reopened_is_overdue_like_any_other_refund() {
+        long job = store.reopened(store.inReview().jobId());
+        store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "next_run_at - INTERVAL 31 SECOND");
+        assertThat(swept(10)).containsExactly(key(job));
+    }
+
+    @Test
+    void wake_up_is_unanswered_only_if_the_same_attempt_was_swept_before() {
+        long job = abandoned("1 HOUR");
+        assertThat(unanswered()).containsExactly(Duration.ZERO);
+        store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "swept_at - INTERVAL 31 SECOND");
+        assertThat(unanswered().getFirst()).isGreaterThan(Duration.ofSeconds(30));
+
+        store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "swept_at - INTERVAL 31 SECOND");
+        store.claimed(job);
+        store.rows.leaseIsOver(job);
+        assertThat(unanswered()).containsExactly(Duration.ZERO);
+    }
+
+    @Test
+    void wake_up_of_a_due_refund_is_unanswered_only_where_its_account_is_served() {
+        long job = due("1 HOUR");
+        store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "UTC_TIMESTAMP(6) - INTERVAL 31 SECOND");
+        assertThat(unanswered().getFirst()).isPositive();
+        store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "swept_at - INTERVAL 31 SECOND");
+        assertThat(new Sweeps(store.transactions, provider -> "another").overdue(10, Duration.ofSeconds(30)))
+                .extracting(Sweeps.Overdue::unanswered)
+                .containsExactly(Duration.ZERO);
+    }
+
+    private List<Duration> unanswered() {
+        return sweeps.overdue(10, Duration.ofSeconds(30)).stream()
+                .map(Sweeps.Overdue::unanswered)
+                .toList();
     }
 
     @Test

@@ -1,23 +1,21 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer.Claimed;
-import dev.refundfence.refund.ClaimAnswer.Paused;
-import dev.refundfence.refund.ClaimAnswer.Weigh;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.ProviderSwitch.By;
 import dev.refundfence.store.ProviderSwitch.Change;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +51,7 @@ class SwitchTest {
     }
 
     private String why(long job) {
-        return ((Paused) store.claim(job)).reason();
+        return store.claim(job).refund().reason();
     }
 
     @Test
@@ -68,12 +66,12 @@ class SwitchTest {
         assertThat(paused.sendsPaused()).isTrue();
         assertThat(paused.pauseReason()).isEqualTo("the provider asked for it");
         assertThat(paused.changedBy()).isEqualTo("ada");
-        assertThat(why(job)).isEqualTo("the provider asked for it");
+        assertThat(why(job)).isEqualTo("paused: the provider asked for it");
 
         assertThat(switches.change(StoreFixture.LEDGER, RESUME, new By("bob", "it is back"))
                         .pauseReason())
                 .isNull();
-        assertThat(store.claim(job)).isInstanceOf(Claimed.class);
+        assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
         assertThat(changes(StoreFixture.LEDGER)).endsWith("ada: the provider asked for it", "bob: it is back");
     }
 
@@ -88,11 +86,11 @@ class SwitchTest {
     void pause_that_lasts_is_asked_about_ever_less_often() {
         long job = store.accepted();
         switches.change(StoreFixture.LEDGER, PAUSE, ADA);
-        assertThat(((Paused) store.claim(job)).retryAfter()).isEqualTo(Claims.PAUSE_RETRY);
+        assertThat(store.claim(job).refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
         store.rows.execute("UPDATE provider_switches SET changed_at = changed_at - INTERVAL 10 MINUTE");
-        assertThat(((Paused) store.claim(job)).retryAfter()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
+        assertThat(store.claim(job).refund().dueIn()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
         store.rows.execute("UPDATE provider_switches SET changed_at = changed_at - INTERVAL 1 DAY");
-        assertThat(((Paused) store.claim(job)).retryAfter()).isEqualTo(Duration.ofHours(1));
+        assertThat(store.claim(job).refund().dueIn()).isEqualTo(Duration.ofHours(1));
     }
 
     @Test
@@ -131,7 +129,26 @@ class SwitchTest {
         assertThat(server.isNew()).isFalse();
         assertThat(store.rows.job(ready).getNextAction()).isEqualTo("reconcile");
         // The claim that was given before may have called on the old server.
-        assertThat(store.calls.begin(held, NextAction.SEND, order -> "{}")).isEqualTo(new BeginAnswer.AlreadyBegun());
+        assertThat(store.calls.begin(held, NextAction.SEND, order -> "{}"))
+                .isEqualTo(new Refused(Reason.ALREADY_BEGUN));
+        assertThat(store.writes.write(held).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    @Test
+    void look_up_from_before_an_adoption_leads_to_no_send() {
+        Fence before = store.takenOver(store.held());
+        store.begin(before, NextAction.RECONCILE);
+        store.answered(before, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
+        server.adopt(ADA);
+        assertThat(store.writes.write(before).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    @Test
+    void claim_from_before_an_adoption_plans_no_send() {
+        Fence fence = store.sending();
+        store.heard(fence, new ProviderOutcome.NotSent("connection_refused"));
+        server.adopt(ADA);
+        assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
     @Test
@@ -164,7 +181,7 @@ class SwitchTest {
         server.adopt(ADA);
         store.rows.execute("UPDATE database_identity SET adopted_at = NULL");
         String payment = store.payment();
-        try (var accepted = dev.refundfence.store.Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
+        try (var accepted = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             assertThat(free()).isEmpty();
             accepted.goOn();
         }
@@ -176,22 +193,11 @@ class SwitchTest {
     }
 
     private static CancelAnswer cancel(long job) {
-        return new Cancels(store.transactions).cancel(StoredRefund.key(store.rows.job(job)));
+        return new Cancels(store.transactions).cancel(store.rows.key(job));
     }
 
     private static String firstAction() {
         return store.rows.job(store.accepted()).getNextAction();
-    }
-
-    @Test
-    void claim_that_only_weighs_gives_no_send_back_to_a_new_server() {
-        long job = store.accepted();
-        store.rows.execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 DAY WHERE id = " + job);
-        store.told(job, new Unknown("a word that we do not know"), true);
-        assertThat(store.evidenceClaims.claim(job, UUID.randomUUID(), false)).isInstanceOf(Weigh.class);
-        serverIsAnother();
-        server.adopt(ADA);
-        assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
     }
 
     @Test

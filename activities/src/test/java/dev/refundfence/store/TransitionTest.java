@@ -2,7 +2,6 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
@@ -14,7 +13,6 @@ import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Seen;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +44,10 @@ class TransitionTest {
     void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
         long job = take(row);
         assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
+        assertThat(new Books(store.transactions).differences()).isEmpty();
+        if (row.event() != null) {
+            assertThat(store.rows.events(job)).endsWith(row.event());
+        }
         String from = row.from() == null ? null : row.from().word();
         assertThat(store.rows.transitions(job))
                 .filteredOn(record -> record.getCause().equals(row.cause().word()))
@@ -71,7 +73,7 @@ class TransitionTest {
             case FAILED -> failed(store.refused());
             case REVIEW -> reviewed(store.sending());
             case CANCELLED -> cancelled(store.accepted());
-            case REOPENED -> reopened(store.inReview());
+            case REOPENED -> store.reopened(store.inReview().jobId());
             case LOOK_UP_AGAIN -> resolved(Resolution.LOOK_UP_AGAIN, store.inReview());
             case SEND_AGAIN -> resolved(Resolution.SEND_AGAIN, store.inReview());
             case CONFIRM_NOTHING_MOVED -> resolved(Resolution.CONFIRM_NOTHING_MOVED, store.inReview());
@@ -79,23 +81,13 @@ class TransitionTest {
                 row.from() == RefundState.FAILED
                         ? confirmedAfterFailure(store.closedAsFailed())
                         : resolved(Resolution.CONFIRM_SUCCEEDED, store.inReview());
-            case RETURNED -> returned(store.closedAsSucceeded());
+            case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
     }
 
     private static long cancelled(long job) {
-        store.cancels.cancel(StoredRefund.key(store.rows.job(job)), new Attempt(0));
+        store.cancels.cancel(store.rows.key(job));
         return job;
-    }
-
-    private static long reopened(Seen review) {
-        store.lateWrites.reopen(review, "an event came");
-        return review.jobId();
-    }
-
-    private static long returned(Seen success) {
-        store.lateWrites.markReturned(success, "account_closed", List.of());
-        return success.jobId();
     }
 
     private static long confirmedAfterFailure(Seen failure) {
@@ -118,26 +110,23 @@ class TransitionTest {
     }
 
     private static long completed(Fence fence) {
-        store.writeBacks.complete(fence, new Decision.Complete("pr-" + fence.jobId()), List.of());
+        store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return fence.jobId();
     }
 
     private static long rescheduled(Fence fence) {
-        store.writeBacks.reschedule(
-                fence,
-                new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Why.because("pending")),
-                List.of());
+        store.write(
+                fence, new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Why.because("pending")));
         return fence.jobId();
     }
 
     private static long failed(Fence fence) {
-        store.writeBacks.fail(fence, new Decision.Fail("card_gone"), List.of());
+        store.write(fence, new Decision.Fail("card_gone"));
         return fence.jobId();
     }
 
     private static long reviewed(Fence fence) {
-        store.writeBacks.moveToReview(
-                fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")), List.of());
+        store.write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
         return fence.jobId();
     }
 }

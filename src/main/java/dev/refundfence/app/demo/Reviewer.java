@@ -4,6 +4,7 @@ import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import java.util.Map;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import org.springframework.web.client.RestClient;
@@ -56,6 +57,8 @@ final class Reviewer {
                         "evidence", "the demonstration's fault programme",
                         "reason", "the provider answers rightly now"))
                 .retrieve()
+                // A webhook has ended the review since it was listed. If it comes back, the next round sees it.
+                .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();
     }
 }

@@ -60,11 +60,11 @@ class RefundMetrics implements RefundListener {
         switch (news) {
             case RefundNews.Asked asked -> onAsked(asked.answer());
             case RefundNews.ClaimAsked claim ->
-                count("refund.claims", "answer", claim.answer().word());
+                count("refund.claims", "answer", claim.answer().result().word());
             case RefundNews.CallAsked call -> onCallAsked(call.answer());
             case RefundNews.Called call -> onCalled(call);
             case RefundNews.WriteAsked write -> {
-                if (write.answer() instanceof WriteAnswer.Superseded) {
+                if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     count("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
@@ -78,8 +78,7 @@ class RefundMetrics implements RefundListener {
         }
     }
 
-    // What was accepted before is not counted: a refund's own workflow asks again too, and would make every refund look
-    // like a repeat.
+    // Repeats are not counted.
     private void onAsked(AcceptAnswer answer) {
         switch (answer) {
             case AcceptAnswer.Accepted a -> count("refund.requests", "answer", "accepted");
@@ -91,14 +90,14 @@ class RefundMetrics implements RefundListener {
     }
 
     private void onCallAsked(BeginAnswer answer) {
-        if (answer instanceof BeginAnswer.Begun) {
+        if (!(answer instanceof BeginAnswer.Refused refused)) {
             return;
         }
-        count("refund.calls.refused", "why", answer.word());
-        if (answer instanceof BeginAnswer.Superseded) {
+        count("refund.calls.refused", "why", refused.reason().word());
+        if (refused.reason() == BeginAnswer.Reason.SUPERSEDED) {
             count("refund.stale.attempts.blocked", "cause", "begin");
         }
-        if (answer instanceof BeginAnswer.KeyTooOld) {
+        if (refused.reason() == BeginAnswer.Reason.KEY_TOO_OLD) {
             count("refund.key.expired");
         }
     }

@@ -40,8 +40,8 @@ final class Intake {
         };
         return switch (acceptances.accept(request)) {
             case AcceptAnswer.Accepted accepted -> {
-                waking.wake(request.key());
-                yield answer(request.key(), false);
+                waking.start(request);
+                yield RefundAnswer.accepted(request.key(), accepted);
             }
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
             case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());

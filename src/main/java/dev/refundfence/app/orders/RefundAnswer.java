@@ -1,8 +1,10 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.store.RefundFile;
 import dev.refundfence.workflow.contract.WorkflowIds;
@@ -67,5 +69,35 @@ record RefundAnswer(
                 refund.closedAt(),
                 replayed,
                 WorkflowIds.of(new RefundKey(new Scope(refund.scope()), new OperationKey(refund.operationKey()))));
+    }
+
+    /** From the values that acceptance has just written. */
+    static RefundAnswer accepted(RefundKey key, AcceptAnswer.Accepted accepted) {
+        RefundStatus refund = accepted.refund();
+        return new RefundAnswer(
+                key.operationKey().value(),
+                key.scope().value(),
+                refund.paymentId(),
+                refund.provider(),
+                refund.amount().minor(),
+                null,
+                null,
+                refund.amount().currency(),
+                refund.state().word(),
+                refund.nextAction().word(),
+                0,
+                null,
+                null,
+                null,
+                accepted.providerKey(),
+                null,
+                null,
+                null,
+                accepted.at(),
+                accepted.at(),
+                accepted.at(),
+                null,
+                false,
+                WorkflowIds.of(key));
     }
 }

@@ -96,7 +96,7 @@ final class Desk {
                         DeskProblem.REVIEW_CHANGED,
                         "look again: the refund is " + now.state().word() + " at attempt "
                                 + now.attempt().number() + ", or a newer proposal was made"
-                                + ", or evidence came that nobody weighed, or a failed refund"
+                                + ", or evidence came that was not judged yet, or a failed refund"
                                 + " lacks the provider's own proof of that success");
             case TooEarly early ->
                 throw new ProblemException(

@@ -1,16 +1,23 @@
 package dev.refundfence.app.sweep;
 
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.CommitUnknownException;
 import dev.refundfence.store.DatabaseFailedException;
 import dev.refundfence.store.Sweeps;
+import dev.refundfence.store.Sweeps.Overdue;
 import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.WorkflowIds;
 import io.grpc.Status;
+import io.temporal.api.enums.v1.PendingWorkflowTaskState;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionResponse;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
+import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass of the sweep: wakes, or starts again, the workflows of overdue refunds and of those with evidence that nobody has weighed. Two
+ * One pass of the sweep: wakes, or starts again, the workflows of overdue refunds and of contradicted ones. Two
  * instances that see the same refund do no harm: waking is idempotent and the fence decides who moves it.
  *
  * <p>A pass is one page, because most of what is overdue in a backlog waits at its provider's gate, and to wake it helps nobody. Only while pages
@@ -43,16 +50,20 @@ public final class Sweep {
             Status.Code.PERMISSION_DENIED,
             Status.Code.CANCELLED);
 
-    private final Supplier<List<RefundRequest>> overdue;
-    private final Predicate<RefundRequest> wake;
+    private final Supplier<List<Overdue>> overdue;
+    private final Predicate<Overdue> wake;
     private final Runnable match;
 
     /** Wakes refunds that have been due, or whose evidence has waited, for longer than {@code after}. */
-    public Sweep(Sweeps sweeps, WorkflowClient client, Duration after) {
+    public Sweep(Sweeps sweeps, WorkflowClient client, Duration after, Duration lease) {
         this(
                 () -> page(sweeps, after),
-                request -> {
-                    boolean started = RefundStarts.startOrWake(client, request);
+                overdue -> {
+                    if (overdue.unanswered().compareTo(lease) >= 0) {
+                        RefundKey key = overdue.refund().key();
+                        terminateIfStuck(client, key, () -> sweeps.hasBeenDueFor(key, lease));
+                    }
+                    boolean started = RefundStarts.startOrWake(client, overdue.refund());
                     if (started) {
                         sweeps.started();
                     }
@@ -61,10 +72,35 @@ public final class Sweep {
                 () -> match(sweeps));
     }
 
+    // A run stays with its worker, also with one that hangs, or lacks the database or the provider. A new run may get
+    // another.
+    private static void terminateIfStuck(WorkflowClient client, RefundKey key, BooleanSupplier stillOverdue) {
+        try {
+            var run = client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
+            // It may have got its turn since the page was read.
+            if (!isQueued(run.getRawDescription()) && stillOverdue.getAsBoolean()) {
+                client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                                .setWorkflowExecution(run.getExecution())
+                                .build())
+                        .terminate("its refund is overdue, and it did not answer the sweep");
+                LOG.warn("the run of refund {} did not answer and is replaced", key);
+            }
+        } catch (WorkflowNotFoundException none) {
+            LOG.debug("refund {} has no run to terminate", key);
+        }
+    }
+
+    /** Whether it only waits for its turn, at a gate or for a free worker. */
+    private static boolean isQueued(DescribeWorkflowExecutionResponse run) {
+        var task = run.getPendingWorkflowTask();
+        return run.getPendingActivitiesCount() > 0
+                || (task.getAttempt() == 1
+                        && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED);
+    }
+
     // What is overdue comes first, so that evidence never keeps a refund from being looked after.
-    private static List<RefundRequest> page(Sweeps sweeps, Duration after) {
-        return Stream.concat(sweeps.overdue(PAGE, after).stream(), sweeps.withUnreadEvidence(PAGE, after).stream())
-                .distinct()
+    private static List<Overdue> page(Sweeps sweeps, Duration after) {
+        return Stream.concat(sweeps.overdue(PAGE, after).stream(), sweeps.contradicted(PAGE, after).stream())
                 .toList();
     }
 
@@ -76,7 +112,7 @@ public final class Sweep {
     }
 
     /** {@code wake}: answers whether the refund had no run. {@code match}: what is done last, so that it keeps no refund waiting. */
-    Sweep(Supplier<List<RefundRequest>> overdue, Predicate<RefundRequest> wake, Runnable match) {
+    Sweep(Supplier<List<Overdue>> overdue, Predicate<Overdue> wake, Runnable match) {
         this.overdue = overdue;
         this.wake = wake;
         this.match = match;
@@ -95,7 +131,7 @@ public final class Sweep {
     }
 
     /** Wakes them; answers whether most of them had none, so that there may be more. */
-    private boolean hadLostTheirRuns(List<RefundRequest> page) {
+    private boolean hadLostTheirRuns(List<Overdue> page) {
         if (page.isEmpty()) {
             return false;
         }
@@ -106,15 +142,15 @@ public final class Sweep {
 
     // One refund that cannot be woken (Temporal takes only so many signals a run) must not leave those after it asleep
     // in every pass.
-    private boolean isStarted(RefundRequest request) {
+    private boolean isStarted(Overdue overdue) {
         try {
-            return wake.test(request);
+            return wake.test(overdue);
         } catch (WorkflowServiceException e) {
             Status answer = Status.fromThrowable(e);
             if (AWAY.contains(answer.getCode())) {
                 throw e;
             }
-            LOG.warn("refund {} could not be woken: {}", request.key(), answer);
+            LOG.warn("refund {} could not be woken: {}", overdue.refund().key(), answer);
             return false;
         }
     }

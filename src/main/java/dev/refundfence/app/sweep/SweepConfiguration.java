@@ -1,5 +1,6 @@
 package dev.refundfence.app.sweep;
 
+import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.store.Sweeps;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
@@ -13,8 +14,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 class SweepConfiguration {
 
     @Bean
-    Sweep sweep(Sweeps sweeps, WorkflowClient client, @Value("${refunds.sweep-after:30s}") Duration after) {
-        return new Sweep(sweeps, client, after);
+    Sweep sweep(
+            Sweeps sweeps,
+            WorkflowClient client,
+            @Value("${refunds.sweep-after:30s}") Duration after,
+            RefundsProperties properties) {
+        return new Sweep(sweeps, client, after, properties.lease());
     }
 
     @Bean

@@ -37,10 +37,10 @@ class WebhookController {
     private final Events events;
     private final Waking waking;
 
-    WebhookController(Doors doors, Events events, Waking evidenceWaking) {
+    WebhookController(Doors doors, Events events, Waking waking) {
         this.doors = doors.byProvider();
         this.events = events;
-        this.waking = evidenceWaking;
+        this.waking = waking;
     }
 
     @PostMapping("/webhooks/{provider}")
@@ -77,7 +77,7 @@ class WebhookController {
                 LOG.warn("{} told of a refund that is none of ours: observation {}", provider, stored.observationId());
             case EventAnswer.Matched stored -> {
                 LOG.info("{} told of {}", provider, stored.refund().key());
-                if (stored.unread()) {
+                if (stored.wake()) {
                     waking.wake(stored.refund().key());
                 }
             }

@@ -40,10 +40,10 @@ class MetricNamesTest {
 
     private static final List<RefundNews> EVERYTHING = List.of(
             new RefundNews.Asked(new AcceptAnswer.Conflict("a", "b")),
-            new RefundNews.ClaimAsked(new ClaimAnswer.Spent()),
-            new RefundNews.CallAsked(new BeginAnswer.KeyTooOld()),
+            new RefundNews.ClaimAsked(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
+            new RefundNews.CallAsked(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
             new RefundNews.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
-            new RefundNews.WriteAsked(new WriteAnswer.Superseded(RefundState.READY)),
+            new RefundNews.WriteAsked(WriteAnswer.SUPERSEDED),
             new RefundNews.HeardLate(),
             new RefundNews.TakenOver(),
             new RefundNews.Observed("event", true),

@@ -2,8 +2,6 @@ package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
@@ -11,13 +9,9 @@ import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.VerifyEnd;
 import dev.refundfence.store.Events;
 import dev.refundfence.store.Reviews;
-import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,11 +25,6 @@ class OpenGaugesTest {
     private final RefundScene scene = new RefundScene();
     private final OpenGauges gauges = new OpenGauges(scene.transactions, scene.registry);
 
-    @AfterEach
-    void close() {
-        scene.close();
-    }
-
     /** {@code tags}: a name and a value, as often as needed. */
     private double value(String name, String... tags) {
         return scene.registry.get(name).tags(tags).gauge().value();
@@ -43,14 +32,14 @@ class OpenGaugesTest {
 
     private Fence inReview(ReviewReason reason) {
         Fence fence = scene.sending();
-        scene.writes.moveToReview(fence, new Decision.Review(reason, Why.because("nobody knows")), List.of());
+        scene.forced.review(fence, reason);
         return fence;
     }
 
     private Fence failed() {
         Fence fence = scene.sending();
-        scene.calls.heard(fence, new Declined("card_gone"));
-        scene.writes.fail(fence, new Decision.Fail("card_gone"), List.of());
+        scene.heard(fence, NextAction.SEND, new Declined("card_gone"));
+        scene.writes.write(fence);
         return fence;
     }
 
@@ -111,24 +100,11 @@ class OpenGaugesTest {
 
     /** A success was told of a refund that failed, and a look-up ended so. */
     private void verified(Fence failed, VerifyEnd end, String event) {
-        String key = scene.sql
-                .sql("SELECT provider_key FROM refund_jobs WHERE id = ?")
-                .param(failed.jobId())
-                .query(String.class)
-                .single();
-        new Events(scene.transactions)
-                .store(
-                        LEDGER,
-                        new ProviderEvent(
-                                event,
-                                new ProviderEvent.About(key, null),
-                                order -> new Succeeded("pr-" + event),
-                                HEARD));
-        Verifying claim = (Verifying) scene.verifications.claim(failed.jobId(), UUID.randomUUID(), true);
+        Fence fence = scene.contradicted(failed, new Succeeded("pr-" + event));
         if (end instanceof VerifyEnd.Confirmed) {
-            scene.receipts.store(new Receipt(claim.fence(), NextAction.RECONCILE, new Succeeded("pr-" + event), HEARD));
+            scene.heard(fence, NextAction.RECONCILE, new Succeeded("pr-" + event));
         }
-        scene.verifications.end(claim, end, List.of());
+        scene.forced.write(fence, end);
     }
 
     @Test
@@ -162,7 +138,7 @@ class OpenGaugesTest {
         gauges.read();
         assertThat(value("refund.database.up")).isEqualTo(1);
 
-        scene.close();
+        scene.loseDatabase();
         gauges.read();
 
         assertThat(value("refund.database.up")).isZero();

@@ -11,6 +11,7 @@ import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.Receipt;
@@ -25,9 +26,7 @@ import dev.refundfence.store.Resolutions;
 import dev.refundfence.store.Sweeps;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +37,6 @@ class RefundMetricsTest {
     private static final Receipt.Heard HEARD = new Receipt.Heard("ok", null, "{}");
 
     private final RefundScene scene = new RefundScene();
-
-    @AfterEach
-    void close() {
-        scene.close();
-    }
 
     @Test
     void requests_are_counted_by_their_answers_and_repetitions_are_not() {
@@ -60,7 +54,7 @@ class RefundMetricsTest {
     @Test
     void claim_is_counted_by_its_answer_and_a_takeover_on_its_own() {
         Fence lost = scene.claimed(scene.accepted());
-        scene.claims.claim(lost.jobId(), UUID.randomUUID(), true);
+        scene.claim(lost.jobId());
         assertThat(scene.count("refund.takeovers")).isZero();
 
         scene.takenOver(lost);
@@ -76,8 +70,8 @@ class RefundMetricsTest {
         scene.takenOver(lost);
 
         scene.begin(lost, NextAction.SEND);
-        scene.receipts.store(new Receipt(lost, NextAction.SEND, new Succeeded("pr-1"), HEARD));
-        scene.writes.complete(lost, new Decision.Complete("pr-1"), List.of());
+        scene.heard(lost, NextAction.SEND, new Succeeded("pr-1"));
+        scene.writes.write(lost);
 
         assertThat(List.of(blocked("begin"), blocked("receipt"), blocked("write")))
                 .containsOnly(1.0);
@@ -92,8 +86,8 @@ class RefundMetricsTest {
     void holder_that_nobody_replaced_is_not_counted_as_blocked() {
         Fence fence = scene.sending();
 
-        scene.receipts.store(new Receipt(fence, NextAction.SEND, new Succeeded("pr-1"), HEARD));
-        scene.writes.complete(fence, new Decision.Complete("pr-1"), List.of());
+        scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
+        scene.writes.write(fence);
 
         assertThat(List.of(blocked("begin"), blocked("receipt"), blocked("write")))
                 .containsOnly(0.0);
@@ -102,21 +96,17 @@ class RefundMetricsTest {
     @Test
     void send_whose_key_is_too_old_is_counted_whether_the_call_or_the_decision_notices() {
         Fence first = scene.sending();
-        scene.writes.reschedule(
-                first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("no answer")), List.of());
+        scene.forced.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND)).isInstanceOf(BeginAnswer.KeyTooOld.class);
+        assertThat(scene.begin(again, NextAction.SEND))
+                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD));
 
         assertThat(scene.count("refund.key.expired")).isEqualTo(1);
         assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);
-        review(again, ReviewReason.NO_RESEND_GUARANTEE);
+        scene.forced.review(again, ReviewReason.NO_RESEND_GUARANTEE);
         assertThat(scene.count("refund.key.expired")).isEqualTo(2);
-    }
-
-    private void review(Fence fence, ReviewReason reason) {
-        scene.writes.moveToReview(fence, new Decision.Review(reason, Why.because("nobody knows")), List.of());
     }
 
     @Test
@@ -143,8 +133,8 @@ class RefundMetricsTest {
     @Test
     void evidence_is_counted_by_its_door_and_whether_its_refund_is_known() {
         Fence fence = scene.sending();
-        scene.receipts.store(new Receipt(fence, NextAction.SEND, new Succeeded("pr-1"), HEARD));
-        scene.receipts.store(new Receipt(fence, NextAction.SEND, new Succeeded("pr-1"), HEARD));
+        scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
+        scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
         new Events(scene.transactions)
                 .store(
@@ -162,10 +152,14 @@ class RefundMetricsTest {
     void refund_is_timed_from_its_acceptance_to_its_end_and_counted_when_its_money_comes_back() {
         Fence fence = scene.sending();
         scene.change(fence.jobId(), "created_at = created_at - INTERVAL 1 HOUR");
+        scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
-        scene.writes.complete(fence, new Decision.Complete("pr-1"), List.of());
+        scene.writes.write(fence);
         assertThat(scene.count("refund.returned")).isZero();
-        scene.lateWrites.markReturned(seen(fence, RefundState.SUCCEEDED), "account_closed", List.of());
+        ProviderOutcome bounce = new ProviderOutcome.Failed("pr-1", "account_closed");
+        Fence lookUp = scene.contradicted(fence, bounce);
+        scene.heard(lookUp, NextAction.RECONCILE, bounce);
+        scene.writes.write(lookUp);
 
         var closed = scene.registry.get("refund.time.to.close").timer();
         assertThat(closed.count()).as("coming back is no second end").isEqualTo(1);
@@ -192,7 +186,7 @@ class RefundMetricsTest {
     @Test
     void booking_more_than_was_taken_is_counted() {
         Fence fence = scene.sending();
-        review(fence, ReviewReason.AMOUNT_MISMATCH);
+        scene.forced.review(fence, ReviewReason.AMOUNT_MISMATCH);
         scene.sql
                 .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 DAY")
                 .update();
@@ -213,7 +207,7 @@ class RefundMetricsTest {
 
     @Test
     void refund_that_the_sweep_woke_is_counted() {
-        new Sweeps(scene.transactions).started();
+        new Sweeps(scene.transactions, provider -> "default").started();
 
         assertThat(scene.count("refund.sweep.started")).isEqualTo(1);
     }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.metrics;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.SharedTables;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer;
@@ -9,100 +10,68 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.services.DatabaseServer;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.Acceptances;
 import dev.refundfence.store.Calls;
 import dev.refundfence.store.Claims;
-import dev.refundfence.store.DatabaseLogin;
 import dev.refundfence.store.Databases;
-import dev.refundfence.store.EvidenceClaims;
-import dev.refundfence.store.LateWrites;
+import dev.refundfence.store.Events;
+import dev.refundfence.store.ForcedWrites;
+import dev.refundfence.store.Lanes;
 import dev.refundfence.store.Payment;
 import dev.refundfence.store.Payments;
-import dev.refundfence.store.Receipts;
-import dev.refundfence.store.Schema;
+import dev.refundfence.store.Refunds;
 import dev.refundfence.store.Transactions;
-import dev.refundfence.store.Verifications;
-import dev.refundfence.store.WeighClaims;
-import dev.refundfence.store.WriteBacks;
+import dev.refundfence.store.Writes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The store on a real database, with the application's own listener, and refunds in any state. */
-final class RefundScene implements AutoCloseable {
+public final class RefundScene {
 
     static final Scope SHOP = new Scope("shop");
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    // One schema for all: making one takes longer than all of these tests.
-    private static final SchemaAccess ACCESS = migrated();
+
     private static final Claims.Holder HOLDER = new Claims.Holder("worker-1", Duration.ofSeconds(30));
 
-    final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    final JdbcClient sql;
-    private final HikariDataSource pool;
-    final Transactions transactions;
-    final EvidenceClaims claims;
-    final Verifications verifications;
-    final Calls calls;
-    final Receipts receipts;
-    final WriteBacks writes;
-    final LateWrites lateWrites;
+    private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
-    private static SchemaAccess migrated() {
-        SchemaAccess access = DatabaseServer.shared().freshSchema();
-        Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
-        return access;
-    }
+    private static final Receipt.Heard HEARD = new Receipt.Heard("ok", null, "{}");
+
+    private final DelegatingDataSource database = new DelegatingDataSource(POOL);
+    final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    final JdbcClient sql = SharedTables.SQL;
+    public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
+    final Calls calls =
+            new Calls(transactions, provider -> LedgerGateway.CONTRACT, provider -> "default", HOLDER.lease());
+    final Writes writes = new Writes(transactions, "worker-1", provider -> LedgerGateway.CONTRACT);
+    final ForcedWrites forced = new ForcedWrites(writes);
+    private final Lanes lanes =
+            new Lanes(transactions, new Claims(transactions, HOLDER, provider -> "default"), Map.of("ledger", 1e6));
 
     /** Begins with empty tables. */
-    RefundScene() {
-        pool = Databases.pool(new DatabaseLogin(ACCESS.url(), ACCESS.user(), ACCESS.password()), "metrics", 4);
-        // Not of the pool, whose statements nobody commits here.
-        sql = JdbcClient.create(
-                new DriverManagerDataSource(ACCESS.url(), ACCESS.migrationUser(), ACCESS.migrationPassword()));
-        empty();
-        transactions = new Transactions(pool, new RefundMetrics(registry));
-        verifications = new Verifications(transactions, HOLDER, provider -> "default");
-        claims = new EvidenceClaims(
-                transactions,
-                new Claims(transactions, HOLDER, provider -> "default"),
-                new WeighClaims(transactions, HOLDER),
-                verifications);
-        calls = new Calls(transactions, provider -> LedgerGateway.CONTRACT, provider -> "default");
-        receipts = new Receipts(transactions);
-        writes = new WriteBacks(transactions, "worker-1");
-        lateWrites = new LateWrites(transactions, "worker-1");
-    }
-
-    // The application's user may not delete what is append-only.
-    private static void empty() {
-        JdbcClient owner = JdbcClient.create(
-                new DriverManagerDataSource(ACCESS.url(), ACCESS.migrationUser(), ACCESS.migrationPassword()));
-        owner.sql("SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE()"
-                        + " AND table_name <> 'flyway_schema_history'")
-                .query(String.class)
-                .list()
-                .forEach(table -> owner.sql("DELETE FROM " + table).update());
+    public RefundScene() {
+        SharedTables.empty();
     }
 
     /** A refund of 1500 of a payment of 2000, by its row. */
     long accepted() {
         String name = "r-" + NUMBER.incrementAndGet();
         payment("pay-" + name);
-        return ((AcceptAnswer.Accepted) ask(name, "pay-" + name, 1500))
-                .refund()
-                .status()
-                .jobId();
+        return ((AcceptAnswer.Accepted) ask(name, "pay-" + name, 1500)).refund().jobId();
     }
 
     void payment(String name) {
@@ -120,12 +89,36 @@ final class RefundScene implements AutoCloseable {
                         RefundRequest.Extras.NONE));
     }
 
+    public RefundKey key(long jobId) {
+        return new Refunds(transactions).request(jobId).key();
+    }
+
+    ClaimAnswer claim(long jobId) {
+        return lanes.claim(key(jobId), UUID.randomUUID());
+    }
+
     Fence claimed(long jobId) {
-        return ((ClaimAnswer.Claimed) claims.claim(jobId, UUID.randomUUID(), true)).fence();
+        return Objects.requireNonNull(claim(jobId).fence());
+    }
+
+    void heard(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        calls.store(new Receipt(key(fence.jobId()), fence, kind, outcome, HEARD));
+    }
+
+    /** A webhook tells that outcome of a closed refund, and a look-up has begun. */
+    Fence contradicted(Fence closed, ProviderOutcome outcome) {
+        String key = new Refunds(transactions).find(key(closed.jobId())).providerKey();
+        new Events(transactions)
+                .store(
+                        new Events.Teller("ledger", "default", false),
+                        new ProviderEvent("e-" + key, new ProviderEvent.About(key, null), order -> outcome, HEARD));
+        Fence fence = claimed(closed.jobId());
+        begin(fence, NextAction.RECONCILE);
+        return fence;
     }
 
     /** An accepted refund whose first send was begun. */
-    Fence sending() {
+    public Fence sending() {
         Fence fence = claimed(accepted());
         begin(fence, NextAction.SEND);
         return fence;
@@ -141,7 +134,7 @@ final class RefundScene implements AutoCloseable {
         return claimed(lost.jobId());
     }
 
-    void change(long jobId, String columns) {
+    public void change(long jobId, String columns) {
         sql.sql("UPDATE refund_jobs SET " + columns + " WHERE id = ?")
                 .param(jobId)
                 .update();
@@ -152,8 +145,7 @@ final class RefundScene implements AutoCloseable {
         return registry.get(name).tags(tags).counter().count();
     }
 
-    @Override
-    public void close() {
-        pool.close();
+    void loseDatabase() {
+        database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
     }
 }

@@ -2,7 +2,6 @@ package dev.refundfence.app.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.services.DatabaseServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,12 +12,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,13 +30,8 @@ class IntakeRaceTest {
 
     @BeforeAll
     static void open() {
-        house = new OrdersHouse(DatabaseServer.shared());
+        house = OrdersHouse.shared();
         shop = house.as(OrdersHouse.SHOP);
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
     }
 
     @Test
@@ -74,17 +66,11 @@ class IntakeRaceTest {
     void of_many_identical_requests_one_is_taken_and_all_others_hear_its_answer() {
         shop.pay("one", 100);
 
-        AtomicInteger sent = new AtomicInteger();
-        Supplier<OrdersCaller.Said> request = () -> {
-            sent.incrementAndGet();
-            return shop.refund("one", "one", 60);
-        };
+        Supplier<OrdersCaller.Said> request = () -> shop.refund("one", "one", 60);
         Map<String, Long> answers =
                 atOnce(200, n -> () -> OrdersCaller.despiteOverload(request).brief());
 
-        assertThat(answers.keySet()).isSubsetOf("201 ready", "200 ready");
-        // The first may store the refund and find no connection for its answer; asking again, it hears a replay.
-        assertThat(answers.getOrDefault("201 ready", 0L)).isBetween(sent.get() == 200 ? 1L : 0L, 1L);
+        assertThat(answers).isEqualTo(Map.of("201 ready", 1L, "200 ready", 199L));
         assertThat(reserved("one")).isEqualTo(60);
         assertThat(house.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
                 .isEqualTo(1);

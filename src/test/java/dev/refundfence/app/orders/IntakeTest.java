@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Said;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.services.DatabaseServer;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,13 +28,8 @@ class IntakeTest {
 
     @BeforeAll
     static void open() {
-        house = new OrdersHouse(DatabaseServer.shared());
+        house = OrdersHouse.shared();
         shop = house.as(OrdersHouse.SHOP);
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
     }
 
     @Test
@@ -56,6 +49,15 @@ class IntakeTest {
                         .path("refundable_minor")
                         .asLong())
                 .isEqualTo(3000);
+    }
+
+    @Test
+    void answer_to_a_new_refund_is_what_a_get_shows() {
+        shop.pay(pay, 100);
+        Said created = shop.refund(name, pay, 60);
+
+        assertThat(created.status()).isEqualTo(201);
+        assertThat(created.body()).isEqualTo(shop.get("/v1/refunds/" + name).body());
     }
 
     @Test
@@ -270,7 +272,7 @@ class IntakeTest {
         shop.refund(name, pay, 60);
         shop.refund(name, pay, 60);
 
-        house.awaitWoken(name);
+        house.awaitStart(name);
     }
 
     @Test
@@ -309,17 +311,14 @@ class IntakeTest {
 
     @Test
     void refund_that_was_stored_before_the_database_went_away_is_not_said_to_be_nowhere() {
-        try (OrdersHouse losing = new OrdersHouse(DatabaseServer.shared())) {
-            OrdersCaller caller = losing.as(OrdersHouse.SHOP);
-            caller.pay(pay, 100);
-            losing.onceDecided = losing::loseDatabase;
+        shop.pay(pay, 100);
 
-            Said said = caller.refund(name, pay, 60);
+        Said first = house.losingDatabase(() -> shop.refund(name, pay, 60));
+        Said again = house.losingDatabase(() -> shop.refund(name, pay, 60));
 
-            assertThat(said.brief()).isEqualTo("503 database_unavailable");
-            assertThat(said.text("detail")).contains("whether").contains("same request again");
-            assertThat(losing.count("SELECT COUNT(*) FROM refund_jobs")).isEqualTo(1);
-        }
+        assertThat(first.brief()).isEqualTo("201 ready");
+        assertThat(again.brief()).isEqualTo("503 database_unavailable");
+        assertThat(again.text("detail")).contains("whether").contains("same request again");
     }
 
     @Test

@@ -3,10 +3,8 @@ package dev.refundfence.app.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Said;
-import dev.refundfence.services.DatabaseServer;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,13 +20,8 @@ class OrdersDocumentTest {
 
     @BeforeAll
     static void open() {
-        house = new OrdersHouse(DatabaseServer.shared());
+        house = OrdersHouse.shared();
         document = house.as(OrdersHouse.SHOP).get("/v3/api-docs").body();
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
     }
 
     @Test

@@ -37,6 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The intake alone, over a real database and real HTTP, with the defaults of the application and without Temporal. */
@@ -48,13 +49,15 @@ final class OrdersHouse implements AutoCloseable {
 
     private static final List<String> CLIENTS = List.of(SHOP, OTHER, SLOW);
 
-    private final BlockingQueue<RefundRequest> woken = new LinkedBlockingQueue<>();
+    private static OrdersHouse shared;
+
+    private final BlockingQueue<RefundRequest> started = new LinkedBlockingQueue<>();
 
     /** Every answer that was counted. */
     final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
 
-    /** Happens when an answer stands in the database, before the caller hears it. */
-    volatile Runnable onceDecided = () -> {};
+    private final DelegatingDataSource database = new DelegatingDataSource();
+    private volatile boolean losesDatabase;
 
     final JdbcClient sql;
     final HikariDataSource pool;
@@ -79,10 +82,12 @@ final class OrdersHouse implements AutoCloseable {
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
+        database.setTargetDataSource(pool);
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(Rooms.class)
-                .initializers(empty -> furnish((GenericApplicationContext) empty, new Transactions(pool, this::hear)))
+                .initializers(
+                        empty -> furnish((GenericApplicationContext) empty, new Transactions(database, this::hear)))
                 .run(settings());
     }
 
@@ -98,19 +103,35 @@ final class OrdersHouse implements AutoCloseable {
         put(beans, Acceptances.class, () -> new Acceptances(transactions, name -> LedgerGateway.CONTRACT));
         put(beans, Cancels.class, () -> new Cancels(transactions));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
-        put(beans, Waking.class, () -> new Waking(woken::add, refunds));
+        put(beans, Waking.class, () -> new Waking(started::add, refund -> {}, refunds));
     }
 
     private void hear(RefundNews news) {
         if (news instanceof RefundNews.Asked asked) {
             counted.add(asked.answer());
-            onceDecided.run();
+            if (losesDatabase) {
+                database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
+            }
         }
     }
 
-    /** The application does not reach its database any more; the test still does. */
-    void loseDatabase() {
-        pool.close();
+    /** Makes a request during which the database goes away: after acceptance has decided, and before the caller hears it. */
+    OrdersCaller.Said losingDatabase(Supplier<OrdersCaller.Said> request) {
+        losesDatabase = true;
+        try {
+            return request.get();
+        } finally {
+            losesDatabase = false;
+            database.setTargetDataSource(pool);
+        }
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized OrdersHouse shared() {
+        if (shared == null) {
+            shared = new OrdersHouse(DatabaseServer.shared());
+        }
+        return shared;
     }
 
     private static <T> void put(GenericApplicationContext beans, Class<T> type, Supplier<T> bean) {
@@ -154,10 +175,10 @@ final class OrdersHouse implements AutoCloseable {
     }
 
     /** Returns when the workflow of that refund was told to start. */
-    void awaitWoken(String operationKey) throws InterruptedException {
+    void awaitStart(String operationKey) throws InterruptedException {
         RefundRequest told;
         do {
-            told = Objects.requireNonNull(woken.poll(10, TimeUnit.SECONDS), "nobody told the workflow");
+            told = Objects.requireNonNull(started.poll(10, TimeUnit.SECONDS), "nobody told the workflow");
         } while (!told.key().operationKey().value().equals(operationKey));
     }
 

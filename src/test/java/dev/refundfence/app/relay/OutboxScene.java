@@ -1,6 +1,7 @@
 package dev.refundfence.app.relay;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.SharedTables;
 import dev.refundfence.http.webhook.Courier;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
@@ -10,40 +11,31 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.services.DatabaseServer;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.Acceptances;
 import dev.refundfence.store.Cancels;
-import dev.refundfence.store.DatabaseLogin;
 import dev.refundfence.store.Databases;
 import dev.refundfence.store.Outbox;
 import dev.refundfence.store.Payment;
 import dev.refundfence.store.Payments;
-import dev.refundfence.store.Schema;
 import dev.refundfence.store.Transactions;
 import java.util.List;
 import java.util.Map;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** An outbox on a real server with tables of its own, and time that passes when the test says so. */
+/** An outbox on a real server that begins empty, and time that passes when the test says so. */
 final class OutboxScene implements AutoCloseable {
 
     private static final Scope SHOP = new Scope("shop");
 
     private final HikariDataSource pool;
     final Transactions transactions;
-    final JdbcClient sql;
+    final JdbcClient sql = SharedTables.SQL;
 
     OutboxScene() {
-        SchemaAccess access = DatabaseServer.shared().freshSchema();
-        Schema.migrate(
-                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
-        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "outbox", 20);
+        SharedTables.empty();
+        pool = Databases.pool(SharedTables.LOGIN, "outbox", 20);
         transactions = new Transactions(pool);
-        // Not of the pool, whose statements nobody commits here.
-        sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
     }
 
     /** The relay of one more instance. */

@@ -11,9 +11,6 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -34,6 +31,7 @@ import dev.refundfence.store.Claims;
 import dev.refundfence.store.DatabaseLogin;
 import dev.refundfence.store.Databases;
 import dev.refundfence.store.Events;
+import dev.refundfence.store.ForcedWrites;
 import dev.refundfence.store.Payment;
 import dev.refundfence.store.Payments;
 import dev.refundfence.store.Refunds;
@@ -44,7 +42,7 @@ import dev.refundfence.store.ServerIdentity;
 import dev.refundfence.store.Switches;
 import dev.refundfence.store.Transactions;
 import dev.refundfence.store.UndeliveredEvents;
-import dev.refundfence.store.WriteBacks;
+import dev.refundfence.store.Writes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -127,7 +125,7 @@ final class DeskHouse implements AutoCloseable {
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(Refunds.class, () -> refunds);
                     // What is answered must not depend on Temporal.
-                    beans.registerBean(Waking.class, () -> new Waking(DeskHouse::away, refunds));
+                    beans.registerBean(Waking.class, () -> new Waking(DeskHouse::away, DeskHouse::away, refunds));
                     beans.registerBean(Resolutions.class, () -> new Resolutions(transactions, DeskHouse::contract));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     Switches switches = new Switches(transactions);
@@ -210,22 +208,20 @@ final class DeskHouse implements AutoCloseable {
                         "pay-" + name,
                         new Money(minor, currency),
                         RefundRequest.Extras.NONE));
-        toReview(accepted.refund().status().jobId(), NextAction.SEND);
+        toReview(accepted.refund().jobId(), NextAction.SEND);
         return name;
     }
 
     /** Claims it and begins the call, hears nothing, and asks a person. */
     void toReview(long jobId, NextAction call) {
-        ClaimAnswer.Claimed claimed = (ClaimAnswer.Claimed)
-                new Claims(transactions, new Claims.Holder("w", Duration.ofSeconds(30)), provider -> "default")
-                        .claim(jobId, UUID.randomUUID(), true);
-        Fence fence = claimed.fence();
-        new Calls(transactions, DeskHouse::contract, provider -> "default").begin(fence, call, order -> "request");
-        new WriteBacks(transactions, "w")
-                .moveToReview(
-                        fence,
-                        new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")),
-                        List.of());
+        Duration lease = Duration.ofSeconds(30);
+        Fence fence = new Claims(transactions, new Claims.Holder("w", lease), provider -> "default")
+                .claim(new Refunds(transactions).request(jobId).key(), UUID.randomUUID(), provider -> true)
+                .fence();
+        new Calls(transactions, DeskHouse::contract, provider -> "default", lease)
+                .begin(fence, call, order -> "request");
+        new ForcedWrites(new Writes(transactions, "w", DeskHouse::contract))
+                .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.reviews.Caller.Said;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +22,7 @@ class EventsDeskTest {
 
     @BeforeAll
     static void open() {
-        house = new DeskHouse();
-    }
-
-    @AfterAll
-    static void close() {
-        house.close();
+        house = DeskHouse.shared();
     }
 
     @BeforeEach

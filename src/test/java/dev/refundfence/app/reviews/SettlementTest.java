@@ -29,7 +29,7 @@ class SettlementTest {
     }
 
     @Test
-    void line_about_our_refund_is_kept_as_a_hint_that_nobody_weighed() {
+    void line_about_our_refund_is_kept_as_a_hint_and_reopens_its_review() {
         String key = house.inReview(900, "TWD");
 
         Said taken = bring(hash(), line(1, house.providerKey(key), 900, "succeeded"));
@@ -37,7 +37,7 @@ class SettlementTest {
         assertThat(taken.body().toString()).isEqualTo("{\"stored\":1,\"seen_before\":0,\"unmatched\":0}");
         assertThat(evidence(key)).contains("\"kind\":\"settlement\"", "\"outcome\":\"succeeded\"");
         assertThat(evidence(key)).contains("\"verified\":false", "\"unread\":true");
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(house.state(key)).isEqualTo("ready");
     }
 
     @Test

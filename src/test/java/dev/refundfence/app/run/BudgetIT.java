@@ -9,6 +9,7 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import io.temporal.api.history.v1.HistoryEvent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ class BudgetIT {
 
     private Stack stack;
     private Shop shop;
+    private List<Instance> instances;
 
     @BeforeEach
     void start() {
@@ -46,7 +48,8 @@ class BudgetIT {
                 StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + BUDGET),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
-        List.of(stack.application(), stack.addApplication()).forEach(Instance::start);
+        instances = List.of(stack.application(), stack.addApplication());
+        instances.forEach(Instance::start);
     }
 
     @AfterEach
@@ -59,15 +62,22 @@ class BudgetIT {
     private void backlog(String name, int refunds) {
         shop.takes("pay-" + name, refunds, "TWD");
         shop.letsSend(false);
-        OrdersCaller door = new OrdersCaller(
-                stack.applicationUrl(), stack.client().scope(), stack.client().secret());
+        ask(name, refunds);
+        shop.letsSend(true);
+    }
+
+    /** Asks both instances in turn, as fast as they answer. */
+    private void ask(String name, int refunds) {
+        List<OrdersCaller> doors = instances.stream()
+                .map(instance -> new OrdersCaller(
+                        instance.url(), stack.client().scope(), stack.client().secret()))
+                .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             IntStream.range(0, refunds)
-                    .forEach(i -> callers.execute(() -> assertThat(door.refund(name + "-" + i, "pay-" + name, 1)
-                                    .status())
-                            .isEqualTo(201)));
+                    .forEach(i -> callers.execute(
+                            () -> doors.get(i % doors.size()).refund(name + "-" + i, "pay-" + name, 1)));
         }
-        shop.letsSend(true);
+        assertThat(shop.storedRefunds(name)).isEqualTo(refunds);
     }
 
     @Test
@@ -104,5 +114,27 @@ class BudgetIT {
         assertThat(ledger.mostInOneSecond())
                 .as("the budget, and a burst of one second's worth")
                 .isLessThanOrEqualTo(2 * BUDGET);
+    }
+
+    @Test
+    void fast_lanes_and_gates_of_two_instances_share_one_budget() {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        shop.takes("pay-lanes", BACKLOG, "TWD");
+        ask("lanes", BACKLOG);
+        shop.comesToRest();
+
+        long throughGate = IntStream.range(0, BACKLOG)
+                .mapToObj(i ->
+                        shop.temporal.fetchHistory("refund/" + stack.client().scope() + "/lanes-" + i))
+                .filter(history ->
+                        history.getEvents().stream().anyMatch(HistoryEvent::hasActivityTaskScheduledEventAttributes))
+                .count();
+        long most = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema())).mostInOneSecond();
+        System.out.printf(
+                "%d of %d through the gate; most in any sliding second: %d, of a budget of %d%n",
+                throughGate, BACKLOG, most, BUDGET);
+        assertThat(shop.count("succeeded")).isEqualTo(BACKLOG);
+        assertThat(throughGate).as("both lanes were used").isBetween(1L, BACKLOG - 1L);
+        assertThat(most).isLessThanOrEqualTo(2 * BUDGET);
     }
 }

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("crashes")
 class CrashIT {
 
-    private static final double CALLS_PER_SECOND = 100;
+    // So low that every claim draws from the budget, and so passes the same places.
+    private static final double CALLS_PER_SECOND = 19;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
     @TempDir
@@ -56,6 +57,7 @@ class CrashIT {
                 StackPlan.passing(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "2s")
+                        .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
                         .running(Observer.program()),

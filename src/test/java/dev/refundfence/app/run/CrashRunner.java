@@ -59,7 +59,7 @@ final class CrashRunner {
                 }
                 return "go";
             });
-            // An event that comes in between makes a step decide again, and reach places that others do not.
+            // An event that comes in between could cause another claim.
             order(route, key, "webhook_never");
             watch.awaitRest(key);
             // The last place is behind the write that brought it to rest.

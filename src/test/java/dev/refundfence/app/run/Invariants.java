@@ -127,9 +127,10 @@ final class Invariants {
 
     private record Change(String from, String cause, String to) {
         boolean isInTheTable() {
-            return RefundTransitions.rows()
-                    .contains(new RefundTransitions.Row(
-                            from == null ? null : RefundState.of(from), Cause.of(cause), RefundState.of(to)));
+            return RefundTransitions.rows().stream()
+                    .anyMatch(row -> row.from() == (from == null ? null : RefundState.of(from))
+                            && row.cause() == Cause.of(cause)
+                            && row.to() == RefundState.of(to));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.refundfence.app.run;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.refund.RefusalCode;
@@ -14,6 +15,7 @@ import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.Registration;
+import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,24 @@ class LostReplyIT {
         assertThat(shop.attempts("cut-1")).containsExactly("send unknown", "reconcile succeeded");
         assertThat(shop.movedAtTheLedger("pay-cut")).containsExactly(1500L);
         assertThat(shop.events("cut-1")).contains("refund.accepted", "refund.succeeded");
+    }
+
+    @Test
+    void a_refund_asked_over_http_starts_eagerly() {
+        assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
+        shop.takes("pay-lean", 100, "TWD");
+        shop.ledger().lies("lean-1", "webhook_never");
+        shop.comesToRest();
+
+        new OrdersCaller(stack.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE).refund("lean-1", "pay-lean", 100);
+        shop.awaitsState("lean-1", "succeeded");
+
+        HistoryEvent start = shop.temporal
+                .fetchHistory("refund/" + SCOPE + "/lean-1")
+                .getEvents()
+                .getFirst();
+        assertThat(start.getWorkflowExecutionStartedEventAttributes().getEagerExecutionAccepted())
+                .isTrue();
     }
 
     @Test

@@ -19,9 +19,8 @@ record ProcessLogs(Path folder) {
     private static final long BETWEEN_LOOKS = Duration.ofMillis(100).toNanos();
 
     private static final Pattern WRITE =
-            Pattern.compile("\"(complete|reschedule|fail|moveToReview) answered Superseded");
-    private static final Pattern CALL =
-            Pattern.compile("\"(send|reconcile|verify) answered (Superseded|.*already_begun)");
+            Pattern.compile("\"(complete|reschedule|fail|manualReview) answered .*SUPERSEDED");
+    private static final Pattern CALL = Pattern.compile("\"(send|reconcile) answered .*(SUPERSEDED|already_begun)");
 
     /** Writes of holders that were no longer the newest. */
     long blockedWrites() {
@@ -35,7 +34,7 @@ record ProcessLogs(Path folder) {
 
     /** The same of one refund, whichever of the two it was. */
     long blocked(String operationKey) {
-        return count(Pattern.compile(" answered .*(Superseded|already_begun).*/" + operationKey + "\""));
+        return count(Pattern.compile(" answered .*(SUPERSEDED|already_begun).*/" + operationKey + "\""));
     }
 
     /** Returns once one more step of that kind ended than {@code before}; or not, after a while: one that broke off says nothing. */

@@ -13,7 +13,6 @@ import dev.refundfence.services.StackOperators;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.Payment;
 import dev.refundfence.workflow.contract.Cancellation;
-import dev.refundfence.workflow.contract.FailureTypes;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -164,7 +163,7 @@ class RealCasesIT {
     }
 
     @Test
-    void run_whose_row_has_become_another_refund_fails_instead_of_answering_for_it() {
+    void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws TimeoutException {
         STRIPE.refuses("pi_before", NO_MONEY);
         refund("before", "eur", "manual_review");
         owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
@@ -176,9 +175,8 @@ class RealCasesIT {
 
         stale.signal("wake");
 
-        assertThatThrownBy(() -> stale.getResult(1, TimeUnit.MINUTES, RefundResult.class))
-                .rootCause()
-                .hasMessageContaining(FailureTypes.WRONG_DATABASE);
+        assertThat(stale.getResult(1, TimeUnit.MINUTES, RefundResult.class).state())
+                .isEqualTo(RefundResult.NOT_FOUND);
     }
 
     @Test

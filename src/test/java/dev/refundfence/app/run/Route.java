@@ -14,10 +14,10 @@ enum Route {
     /** The steps that are crashed on this way; the others are on an earlier one. */
     List<String> steps() {
         return switch (this) {
-            case PLAIN -> List.of("accept", "claim", "send", "decide", "complete");
+            case PLAIN -> List.of("accept", "claim", "send", "complete");
             case REPLY_LOST -> List.of("reschedule", "reconcile");
             case REFUSED -> List.of("fail");
-            case ODD_AMOUNT -> List.of("moveToReview");
+            case ODD_AMOUNT -> List.of("manualReview");
         };
     }
 

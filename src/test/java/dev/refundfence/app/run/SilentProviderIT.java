@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("stripe")
 class SilentProviderIT {
 
-    /** So many activities at once are all that Temporal's library lets a worker have that is not told its slots. */
+    /** So many workflow tasks at once are all that Temporal's library lets a worker have that is not told its slots. */
     private static final int SILENT = 200;
 
     private static final int OTHERS = 20;

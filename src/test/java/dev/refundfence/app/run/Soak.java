@@ -87,7 +87,7 @@ record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance
         return Duration.ofNanos(longest);
     }
 
-    /** The ledger tells of a bounce when it gets through, and what it tells is weighed. */
+    /** The ledger tells of a bounce when it gets through, and what it tells is looked up. */
     static void awaitLastWord(Stack stack, Shop shop) {
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         ledger.triesToTellNow();

@@ -34,7 +34,7 @@ class SoakIT {
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =
-            Set.of("send", "reconcile", "complete", "reschedule", "fail", "moveToReview");
+            Set.of("send", "reconcile", "complete", "reschedule", "fail", "manualReview");
 
     @TempDir
     private Path folder;

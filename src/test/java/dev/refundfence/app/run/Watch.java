@@ -3,8 +3,8 @@ package dev.refundfence.app.run;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.api.history.v1.ActivityTaskScheduledEventAttributes;
 import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -129,12 +129,12 @@ final class Watch implements AutoCloseable {
     }
 
     /**
-     * As {@code temporal workflow reset}: the run ends, and another goes on from where it was about to ask for {@code step}. Returns false, and
-     * does nothing, if it has not asked for it yet.
+     * As {@code temporal workflow reset}: the run ends, and another goes on from the workflow task that ran {@code step}. Returns false, and
+     * does nothing, if it has not ended yet.
      */
     boolean reset(String operationKey, String step) {
         String run = "refund/" + scope + "/" + operationKey;
-        OptionalLong task = taskThatAskedFor(step, run);
+        OptionalLong task = taskThatRan(step, run);
         task.ifPresent(id -> stubs.blockingStub()
                 .resetWorkflowExecution(ResetWorkflowExecutionRequest.newBuilder()
                         .setNamespace(workflows.getOptions().getNamespace())
@@ -146,11 +146,16 @@ final class Watch implements AutoCloseable {
         return task.isPresent();
     }
 
-    private OptionalLong taskThatAskedFor(String step, String run) {
+    private OptionalLong taskThatRan(String step, String run) {
         return workflows.fetchHistory(run).getEvents().stream()
-                .map(HistoryEvent::getActivityTaskScheduledEventAttributes)
-                .filter(asked -> asked.getActivityType().getName().equals(step))
-                .mapToLong(ActivityTaskScheduledEventAttributes::getWorkflowTaskCompletedEventId)
+                .map(HistoryEvent::getMarkerRecordedEventAttributes)
+                .filter(marker -> marker.containsDetails("type")
+                        && marker.getDetailsOrThrow("type")
+                                .getPayloads(0)
+                                .getData()
+                                .toStringUtf8()
+                                .equals('"' + step + '"'))
+                .mapToLong(MarkerRecordedEventAttributes::getWorkflowTaskCompletedEventId)
                 .findFirst();
     }
 

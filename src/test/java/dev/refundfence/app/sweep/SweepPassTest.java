@@ -7,9 +7,11 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.store.Sweeps.Overdue;
 import io.grpc.Status;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowServiceException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,8 +21,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SweepPassTest {
-    private static final List<RefundRequest> PAGE =
-            Stream.of("r-1", "r-2", "r-3").map(SweepPassTest::request).toList();
+    private static final List<Overdue> PAGE = Stream.of("r-1", "r-2", "r-3")
+            .map(key -> new Overdue(request(key), Duration.ZERO))
+            .toList();
 
     private final List<String> tried = new ArrayList<>();
 
@@ -38,9 +41,9 @@ class SweepPassTest {
 
     @Test
     void pages_follow_each_other_for_as_long_as_runs_are_lost() {
-        Iterator<List<RefundRequest>> pages = List.of(PAGE, PAGE, PAGE).iterator();
+        Iterator<List<Overdue>> pages = List.of(PAGE, PAGE, PAGE).iterator();
         AtomicInteger lost = new AtomicInteger(4);
-        new Sweep(pages::next, request -> lost.getAndDecrement() > 0, () -> {}).pass();
+        new Sweep(pages::next, overdue -> lost.getAndDecrement() > 0, () -> {}).pass();
         assertThat(pages.hasNext())
                 .as("two of the second page's three had a run")
                 .isTrue();
@@ -55,16 +58,16 @@ class SweepPassTest {
                     pages.incrementAndGet();
                     return PAGE;
                 },
-                request -> false,
+                overdue -> false,
                 () -> {});
         sweep.pass();
         assertThat(pages.get()).isEqualTo(1);
     }
 
     private void passFailingAt(String key, Status status) {
-        Predicate<RefundRequest> wake = request -> {
-            tried.add(request.key().operationKey().value());
-            if (request.key().operationKey().value().equals(key)) {
+        Predicate<Overdue> wake = overdue -> {
+            tried.add(overdue.refund().key().operationKey().value());
+            if (overdue.refund().key().operationKey().value().equals(key)) {
                 throw new WorkflowServiceException(
                         WorkflowExecution.getDefaultInstance(), "RefundWorkflow", status.asRuntimeException());
             }

@@ -1,31 +1,23 @@
 package dev.refundfence.refund;
 
-import org.jspecify.annotations.Nullable;
+import java.time.Instant;
 
 /** What acceptance answers. The same request gets the same answer for ever. */
 public sealed interface AcceptAnswer {
 
-    /** Stored and reserved by this very request. */
-    record Accepted(AcceptedRefund refund) implements AcceptAnswer {}
+    /** Stored and reserved by this very request, {@code at} the database's time. */
+    record Accepted(RefundStatus refund, String providerKey, Instant at) implements AcceptAnswer {}
 
     /** The same request was stored before; this is how it stands now. */
-    record AlreadyAccepted(AcceptedRefund refund) implements AcceptAnswer {}
+    record AlreadyAccepted(RefundStatus refund) implements AcceptAnswer {}
 
     /**
      * Refused. Whether the refusal is stored with the refund is the code's own fact.
      *
      * @param code why
      * @param message for people; names the field and the fix
-     * @param told the refund that is stored with the refusal, if evidence about it waits that nobody has weighed; else null
      */
-    record Refused(
-            RefusalCode code, String message, @Nullable AcceptedRefund told) implements AcceptAnswer {
-
-        /** With nothing to weigh. */
-        public Refused(RefusalCode code, String message) {
-            this(code, message, null);
-        }
-    }
+    record Refused(RefusalCode code, String message) implements AcceptAnswer {}
 
     /**
      * The key is taken by a request with another meaning. Nothing was stored.

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * How long to wait when trying again may help: twice as long each time, up to a bound. There is no random part: the provider's gate
  * already spreads what becomes due together.
  */
-final class Backoff {
+public final class Backoff {
 
     // A lost packet or a restart of the provider is over in about this time.
     static final Duration FIRST = Duration.ofSeconds(1);
@@ -16,8 +16,8 @@ final class Backoff {
     // after it.
     static final Duration LONGEST = Duration.ofMinutes(5);
 
-    // A provider may ask for patience, but not make us forget a refund.
-    static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
+    /** The longest Retry-After that is obeyed: a provider must not make us forget a refund. */
+    public static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
 
     // 2^9 seconds are past LONGEST already; more doublings would only overflow one day.
     private static final int MOST_DOUBLINGS = 9;

@@ -1,50 +1,47 @@
 package dev.refundfence.refund;
 
-import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** What the database answers before a call may begin. Only {@link Begun} lets one through, and only once per claim. */
 public sealed interface BeginAnswer {
 
-    /** The word that is counted and logged. */
-    default String word() {
-        return switch (this) {
-            case Begun b -> "begun";
-            case Superseded s -> "superseded";
-            case AlreadyBegun a -> "already_begun";
-            case KeyTooOld k -> "key_too_old";
-            case Paused p -> "paused";
-            case Disputed d -> "disputed";
-            case LeaseTooShort l -> "lease_too_short";
-        };
+    /** Call now. {@code order} is from the locked row. */
+    record Begun(CallOrder order) implements BeginAnswer {}
+
+    /** No call. {@code detail}: the reason's word, or why sends are paused. */
+    record Refused(Reason reason, String detail) implements BeginAnswer {
+        /** For a reason that needs no detail. */
+        public Refused(Reason reason) {
+            this(reason, reason.word());
+        }
     }
 
-    /**
-     * Call now.
-     *
-     * @param order what was ordered, from the locked row
-     * @param leaseLeft how long nobody else can take over
-     */
-    record Begun(CallOrder order, Duration leaseLeft) implements BeginAnswer {}
+    /** Why a call may not begin, in the order of checking. */
+    enum Reason {
+        /** The fence is not the newest. */
+        SUPERSEDED,
+        /** This claim has had its call. */
+        ALREADY_BEGUN,
+        /** Evidence has come that the write must judge first. */
+        UNREAD_EVIDENCE,
+        /** Sends are paused, this process has another account, or the request cannot be sent as it is. */
+        PAUSED,
+        /** The payment is disputed. */
+        DISPUTED,
+        /** An earlier send is open and the provider may have forgotten its key. */
+        KEY_TOO_OLD,
+        /** What is left of the lease does not cover the call's time-outs. */
+        LEASE_TOO_SHORT,
+        /** The claim is so old that its call would not fit the budget that it was counted in. */
+        CLAIM_TOO_OLD;
 
-    /** The fence is not the newest: no call, and the claim is over. */
-    record Superseded(RefundState currentState) implements BeginAnswer {}
-
-    /** This claim began its call before: a copy of this execution, so what came of it is unknown here. */
-    record AlreadyBegun() implements BeginAnswer {}
-
-    /** A send is open and its key may be forgotten at the provider by now: a resend could be a second refund. */
-    record KeyTooOld() implements BeginAnswer {}
-
-    /** Sends are paused, or this process is configured for another account. */
-    record Paused(String reason) implements BeginAnswer {}
-
-    /** The payment is disputed. */
-    record Disputed() implements BeginAnswer {}
-
-    /** What is left of the lease does not cover the exchange's timeouts. */
-    record LeaseTooShort(Duration left) implements BeginAnswer {}
+        /** The word that is counted and logged. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /**
      * What the call is about. The amounts are the row's, never the workflow's.

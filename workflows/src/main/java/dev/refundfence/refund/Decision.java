@@ -32,16 +32,14 @@ public sealed interface Decision {
     /**
      * What a reschedule or a review rests on.
      *
-     * @param notSent whether it stands only if no copy of the call can have left: the write checks that under the row's lock, and
-     *     turns it into an unknown outcome otherwise
      * @param words for people
      * @param providerRefundId the id that a pending answer named, to be kept with the job; null if none
      */
-    record Why(boolean notSent, String words, @Nullable String providerRefundId) {
+    record Why(String words, @Nullable String providerRefundId) {
 
-        /** Rests on an outcome that is no {@code NotSent} and names no refund. */
+        /** Names no refund. */
         public static Why because(String words) {
-            return new Why(false, words, null);
+            return new Why(words, null);
         }
     }
 }

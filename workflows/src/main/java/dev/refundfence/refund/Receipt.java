@@ -3,15 +3,20 @@ package dev.refundfence.refund;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was heard in one exchange, before it is an observation. Only what was heard has a receipt: a time-out has none, it would take
- * the place of the real reply.
+ * How one call ended.
  *
+ * @param key the refund; by name, because a row number can mean another refund after a restore
  * @param fence the claim that heard it
  * @param kind which exchange: a send or a look-up
  * @param outcome what the adapter made of it
- * @param heard what stood in it
+ * @param heard the provider's words; null if there were none, as after a time-out
  */
-public record Receipt(Fence fence, NextAction kind, ProviderOutcome outcome, Heard heard) {
+public record Receipt(
+        RefundKey key,
+        Fence fence,
+        NextAction kind,
+        ProviderOutcome outcome,
+        @Nullable Heard heard) {
 
     /**
      * The words of an answer, as far as it had them.

@@ -54,6 +54,19 @@ public record RefundFacts(
         return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
     }
 
+    /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/fencing-guards.md). */
+    public boolean hasSendInDoubt(ProviderContract contract) {
+        return openSends().stream()
+                .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());
+    }
+
+    /** Whether a send at {@code now} could be a second refund, because the provider may have forgotten the key when it arrives. */
+    public boolean isKeyTooOld(ProviderContract contract, Instant now) {
+        return hasSendInDoubt(contract)
+                && firstSentAt != null
+                && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
+    }
+
     /** How many claims were for look-ups. */
     public int lookUps() {
         return (int) calls.stream()

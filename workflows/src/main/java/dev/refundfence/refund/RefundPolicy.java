@@ -20,13 +20,12 @@ import java.util.Optional;
 
 /**
  * What is to be done with a running refund, for every outcome: one pure table. Whatever it cannot decide goes to a person, never to
- * {@code fail} and never to another send. It decides on facts that a fenced write checks again: the age of the key in begin-call,
- * {@code NotSent} and unread evidence under the row's lock.
+ * {@code fail} and never to another send. It runs under the row's lock, in the transaction that writes its decision.
  */
 public final class RefundPolicy {
 
     // Begin-call answers this word where the payment is disputed, and it arrives here as the cause of a NotSent.
-    private static final String DISPUTED = new BeginAnswer.Disputed().word();
+    private static final String DISPUTED = BeginAnswer.Reason.DISPUTED.word();
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -72,7 +71,7 @@ public final class RefundPolicy {
 
     private Decision onPending(Pending pending) {
         String words = "pending at the provider: " + pending.reason();
-        Why why = new Why(false, words, pending.providerRefundId());
+        Why why = new Why(words, pending.providerRefundId());
         // A provider that accepted keeps its own time, so its own budget counts, from the first send on.
         if (isUsedUp(contract.patience().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
@@ -141,7 +140,7 @@ public final class RefundPolicy {
     }
 
     private Decision onNotSent(NotSent notSent) {
-        Why why = new Why(true, "not sent: " + notSent.why(), null);
+        Why why = Why.because("not sent: " + notSent.why());
         if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
             return new Review(ReviewReason.REQUEST_ALTERED, why);
         }

@@ -6,21 +6,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a refund stands, as its row said a moment ago.
  *
- * @param jobId the row
- * @param state where it stands
  * @param nextAction what the next claim will do; means nothing once closed
  * @param attempt the newest claim
- * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null unless {@code ready}
- * @param reason words for people: why it is pending, in review or failed; null if there is nothing to say
+ * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, and when it is closed
+ *     and no evidence contradicts that
+ * @param reason why it is pending, in review or failed; null if there is nothing to say
  * @param providerRefundId the provider's id; null while none is known
- * @param unread whether evidence about it waits that nobody has weighed
  */
 public record RefundStatus(
         long jobId,
+        String provider,
+        String paymentId,
+        Money amount,
         RefundState state,
         NextAction nextAction,
         Attempt attempt,
         @Nullable Duration dueIn,
         @Nullable String reason,
-        @Nullable String providerRefundId,
-        boolean unread) {}
+        @Nullable String providerRefundId) {
+
+    /** Whether it is open, or closed and contradicted. */
+    public boolean hasWork() {
+        return !state.isClosed() || dueIn != null;
+    }
+
+    /** The same refund, held up for that long and for that reason. */
+    public RefundStatus delayed(Duration wait, String why) {
+        return new RefundStatus(
+                jobId, provider, paymentId, amount, state, nextAction, attempt, wait, why, providerRefundId);
+    }
+}

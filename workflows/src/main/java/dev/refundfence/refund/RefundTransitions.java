@@ -25,31 +25,54 @@ public final class RefundTransitions {
      * @param from the state before; null for a refund that was not stored yet
      * @param cause why
      * @param to the state after
+     * @param money what it does to the payment's balance
+     * @param event the type of the outgoing event; null for none
      */
-    public record Row(@Nullable RefundState from, Cause cause, RefundState to) {}
+    public record Row(
+            @Nullable RefundState from,
+            Cause cause,
+            RefundState to,
+            Booking money,
+            @Nullable String event) {}
+
+    /** What a transition does to its payment's balance. */
+    public enum Booking {
+        /** Nothing. */
+        NONE,
+        /** Reserves the amount, if the payment has room. */
+        RESERVE,
+        /** Turns the reservation into a refunded amount. */
+        BOOK,
+        /** Books a refunded amount whose reservation was released before, even beyond what was captured. */
+        BOOK_UNRESERVED,
+        /** Frees the reserved amount. */
+        RELEASE,
+        /** Takes a refunded amount back, so that it can be refunded again. */
+        REOPEN
+    }
 
     private static final List<Row> ROWS = List.of(
-            new Row(null, Cause.ACCEPTED, READY),
-            new Row(null, Cause.REFUSED, FAILED),
-            new Row(READY, Cause.CLAIMED, RUNNING),
-            new Row(RUNNING, Cause.TAKEN_OVER, RUNNING),
-            new Row(RUNNING, Cause.COMPLETED, SUCCEEDED),
-            new Row(RUNNING, Cause.RESCHEDULED, READY),
-            new Row(RUNNING, Cause.FAILED, FAILED),
-            new Row(RUNNING, Cause.REVIEW, MANUAL_REVIEW),
-            new Row(READY, Cause.CANCELLED, CANCELLED),
-            new Row(MANUAL_REVIEW, Cause.REOPENED, READY),
-            new Row(MANUAL_REVIEW, Cause.LOOK_UP_AGAIN, READY),
-            new Row(MANUAL_REVIEW, Cause.SEND_AGAIN, READY),
-            new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED),
-            new Row(MANUAL_REVIEW, Cause.CONFIRM_NOTHING_MOVED, FAILED),
-            new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED),
-            new Row(SUCCEEDED, Cause.RETURNED, RETURNED));
+            new Row(null, Cause.ACCEPTED, READY, Booking.RESERVE, "refund.accepted"),
+            new Row(null, Cause.REFUSED, FAILED, Booking.NONE, "refund.failed"),
+            new Row(READY, Cause.CLAIMED, RUNNING, Booking.NONE, null),
+            new Row(RUNNING, Cause.TAKEN_OVER, RUNNING, Booking.NONE, null),
+            new Row(RUNNING, Cause.COMPLETED, SUCCEEDED, Booking.BOOK, "refund.succeeded"),
+            new Row(RUNNING, Cause.RESCHEDULED, READY, Booking.NONE, null),
+            new Row(RUNNING, Cause.FAILED, FAILED, Booking.RELEASE, "refund.failed"),
+            new Row(RUNNING, Cause.REVIEW, MANUAL_REVIEW, Booking.NONE, "refund.manual_review"),
+            new Row(READY, Cause.CANCELLED, CANCELLED, Booking.RELEASE, "refund.cancelled"),
+            new Row(MANUAL_REVIEW, Cause.REOPENED, READY, Booking.NONE, null),
+            new Row(MANUAL_REVIEW, Cause.LOOK_UP_AGAIN, READY, Booking.NONE, null),
+            new Row(MANUAL_REVIEW, Cause.SEND_AGAIN, READY, Booking.NONE, null),
+            new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK, "refund.succeeded"),
+            new Row(MANUAL_REVIEW, Cause.CONFIRM_NOTHING_MOVED, FAILED, Booking.RELEASE, "refund.failed"),
+            new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK_UNRESERVED, "refund.succeeded"),
+            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.REOPEN, "refund.returned"));
 
     /** What a row is found by. */
     record Before(@Nullable RefundState from, Cause cause) {}
 
-    private static final Map<Before, RefundState> TABLE = tabulate(ROWS);
+    private static final Map<Before, Row> TABLE = tabulate(ROWS);
 
     private RefundTransitions() {}
 
@@ -59,23 +82,23 @@ public final class RefundTransitions {
     }
 
     /**
-     * The state that {@code cause} leads to from {@code from}. A change that the table does not have is a defect of the caller and
+     * The row for that state and cause. A change that the table does not have is a defect of the caller and
      * answers with an {@link IllegalStateException} that names both.
      */
-    public static RefundState next(@Nullable RefundState from, Cause cause) {
-        RefundState to = TABLE.get(new Before(from, cause));
-        if (to == null) {
+    public static Row of(@Nullable RefundState from, Cause cause) {
+        Row row = TABLE.get(new Before(from, cause));
+        if (row == null) {
             throw new IllegalStateException(
                     "no transition from " + (from == null ? "nothing" : from.word()) + " by " + cause.word());
         }
-        return to;
+        return row;
     }
 
     /** Refuses two rows for the same state and cause: which of them held would be chance. */
-    static Map<Before, RefundState> tabulate(List<Row> rows) {
-        Map<Before, RefundState> table = new HashMap<>();
+    static Map<Before, Row> tabulate(List<Row> rows) {
+        Map<Before, Row> table = new HashMap<>();
         for (Row row : rows) {
-            if (table.put(new Before(row.from(), row.cause()), row.to()) != null) {
+            if (table.put(new Before(row.from(), row.cause()), row) != null) {
                 throw new IllegalStateException("two transitions for " + row);
             }
         }

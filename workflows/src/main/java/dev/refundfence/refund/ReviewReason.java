@@ -31,9 +31,4 @@ public enum ReviewReason {
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
-
-    /** The reason of a stored word. Refuses an unknown one with an {@link IllegalArgumentException}. */
-    public static ReviewReason of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
-    }
 }

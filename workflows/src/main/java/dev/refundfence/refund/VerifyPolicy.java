@@ -25,7 +25,7 @@ public final class VerifyPolicy {
      * @param state {@code succeeded} or {@code failed}
      * @param providerRefundId what is booked; null unless it succeeded
      * @param lookUps how many claims verified it, the deciding one included
-     * @param since the time from which on the oldest evidence waits that nobody weighed; null if none is left
+     * @param since since when the oldest unread evidence waits; null if none is left
      * @param successes as {@link #successes} finds them
      */
     public record Closed(
@@ -45,7 +45,7 @@ public final class VerifyPolicy {
      * What was told.
      *
      * @param heard by this look-up
-     * @param proofs what else is proven, among the evidence that nobody weighed
+     * @param proofs what else is proven, among the unread evidence
      * @param hints what else was told, among the same
      */
     public record Told(ProviderOutcome heard, List<ProviderOutcome> proofs, List<ProviderOutcome> hints) {
@@ -58,7 +58,7 @@ public final class VerifyPolicy {
     }
 
     /**
-     * The provider's ids under which money may be out: of each success that was ever told, weighed or not, without those that are proven to
+     * The provider's ids under which money may be out: of each success that was ever told, read or not, without those that are proven to
      * have failed. Their money is back, unless the provider executes again what had failed.
      */
     public static List<String> successes(

@@ -1,27 +1,31 @@
 package dev.refundfence.refund;
 
-/** What a fenced write answers: its affected-row count, read as a decision. */
-public sealed interface WriteAnswer {
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-    /** The word that is counted and logged. */
-    default String word() {
-        return switch (this) {
-            case Applied a -> "applied";
-            case AlreadyApplied a -> "already_applied";
-            case Superseded s -> "superseded";
-            case NewEvidence n -> "new_evidence";
-        };
+/**
+ * What a fenced write answers.
+ *
+ * @param refund where it stands now; null for {@code SUPERSEDED}
+ * @param decided what was done, for operators
+ */
+public record WriteAnswer(Result result, @Nullable RefundStatus refund, String decided) {
+    /** The fence is not the newest. */
+    public static final WriteAnswer SUPERSEDED =
+            new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
+
+    /** Whether the fence held. */
+    public enum Result {
+        /** The refund was judged and written. */
+        APPLIED,
+        /** This claim has written before. */
+        ALREADY_APPLIED,
+        /** Nothing was changed. */
+        SUPERSEDED;
+
+        /** The word that is counted and logged. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
-
-    /** One row: the refund moved, and this is how it stands. */
-    record Applied(RefundStatus status) implements WriteAnswer {}
-
-    /** No row, because this very write was committed before and its answer was lost. */
-    record AlreadyApplied(RefundStatus status) implements WriteAnswer {}
-
-    /** No row: the fence is not the newest. Nothing was changed. */
-    record Superseded(RefundState currentState) implements WriteAnswer {}
-
-    /** Evidence came that this decision did not weigh. Nothing was changed: decide again. */
-    record NewEvidence() implements WriteAnswer {}
 }

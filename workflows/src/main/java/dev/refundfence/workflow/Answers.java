@@ -1,7 +1,6 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.AcceptedRefund;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -9,6 +8,7 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.AcceptResult;
 import dev.refundfence.workflow.contract.CancelResult;
 import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundView;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the vocabulary's answers into the plain records that clients read. */
@@ -19,25 +19,63 @@ final class Answers {
 
     private Answers() {}
 
-    static AcceptResult toClient(AcceptAnswer answer) {
+    static AcceptResult toClient(AcceptAnswer answer, @Nullable String ticket) {
         return switch (answer) {
             case AcceptAnswer.Accepted a ->
-                new AcceptResult(AcceptResult.ACCEPTED, state(a.refund().status()), null, null, null);
+                new AcceptResult(AcceptResult.ACCEPTED, state(a.refund()), null, null, ticket, view(a.refund()));
             case AcceptAnswer.AlreadyAccepted a ->
-                new AcceptResult(AcceptResult.ALREADY_ACCEPTED, state(a.refund().status()), null, null, null);
+                new AcceptResult(
+                        AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, ticket, view(a.refund()));
             case AcceptAnswer.Refused r ->
                 new AcceptResult(
-                        AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), null);
-            case AcceptAnswer.Conflict c -> new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), null);
+                        AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), ticket, null);
+            case AcceptAnswer.Conflict c ->
+                new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), ticket, null);
         };
     }
 
-    /** The stored refund that an answer leaves something to do for; null if none is stored, or another than was asked for. */
-    static @Nullable AcceptedRefund stored(AcceptAnswer answer) {
+    static RefundView view(RefundStatus status) {
+        return new RefundView(
+                status.state().word(),
+                status.state().isClosed() ? null : status.nextAction().word(),
+                status.attempt().number(),
+                status.reason(),
+                status.providerRefundId());
+    }
+
+    /** False where the answer shows that there is nothing to claim. */
+    static boolean callMayFollow(AcceptAnswer answer) {
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            return !refused.code().isStored() && refused.code() != RefusalCode.NOT_FOUND;
+        }
+        RefundStatus refund = accepted(answer);
+        return refund == null || refund.dueIn() != null;
+    }
+
+    static boolean callMayFollow(CancelAnswer answer) {
+        return switch (answer) {
+            case CancelAnswer.Cancelled c -> c.status().dueIn() != null;
+            case CancelAnswer.AlreadyBegun a -> a.status().dueIn() != null;
+            case CancelAnswer.Closed c -> c.status().dueIn() != null;
+            case CancelAnswer.InProgress i -> true;
+            case CancelAnswer.SignatureInvalid s -> true;
+            case CancelAnswer.NotFound n -> false;
+        };
+    }
+
+    /** Whether the refund that was asked for has a row. */
+    static boolean isStored(AcceptAnswer answer) {
+        return answer instanceof AcceptAnswer.Refused refused
+                ? refused.code().isStored()
+                : !(answer instanceof AcceptAnswer.Conflict);
+    }
+
+    /** The refund that was accepted, now or before; else null. */
+    static @Nullable RefundStatus accepted(AcceptAnswer answer) {
         return switch (answer) {
             case AcceptAnswer.Accepted a -> a.refund();
             case AcceptAnswer.AlreadyAccepted a -> a.refund();
-            case AcceptAnswer.Refused r -> r.told();
+            case AcceptAnswer.Refused r -> null;
             case AcceptAnswer.Conflict c -> null;
         };
     }
@@ -45,8 +83,8 @@ final class Answers {
     /** How a run ends that has nothing to carry out. */
     static RefundResult nothingToDo(AcceptAnswer answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted a -> outcome(a.refund().status());
-            case AcceptAnswer.AlreadyAccepted a -> outcome(a.refund().status());
+            case AcceptAnswer.Accepted a -> outcome(a.refund());
+            case AcceptAnswer.AlreadyAccepted a -> outcome(a.refund());
             case AcceptAnswer.Refused r ->
                 new RefundResult(endedAs(r.code()), null, r.code().word());
             case AcceptAnswer.Conflict c -> new RefundResult(RefundResult.CONFLICT, null, CONFLICT);

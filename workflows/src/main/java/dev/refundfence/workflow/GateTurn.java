@@ -3,7 +3,6 @@ package dev.refundfence.workflow;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import io.temporal.common.Priority;
-import org.jspecify.annotations.Nullable;
 
 /** Who goes before whom at a provider's gate. It changes who waits, and never what is done. */
 final class GateTurn {
@@ -22,16 +21,16 @@ final class GateTurn {
 
     private GateTurn() {}
 
-    /** {@code status}: as last known; null if nothing is. Callers take turns, so that one's backlog does not starve another. */
-    static Priority of(@Nullable RefundStatus status, String scope) {
+    /** Callers take turns, so that one's backlog does not starve another. */
+    static Priority of(RefundStatus status, String scope) {
         return Priority.newBuilder()
                 .setPriorityKey(key(status))
                 .setFairnessKey(scope)
                 .build();
     }
 
-    private static int key(@Nullable RefundStatus status) {
-        if (status == null || status.attempt().number() == 0) {
+    private static int key(RefundStatus status) {
+        if (status.attempt().number() == 0) {
             return PATIENT;
         }
         if (status.state() == RefundState.RUNNING) {

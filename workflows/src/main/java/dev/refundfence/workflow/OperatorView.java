@@ -1,21 +1,19 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.refund.AcceptedRefund;
-import dev.refundfence.refund.CallClaim;
-import dev.refundfence.refund.ClaimAnswer.Claimed;
-import dev.refundfence.refund.ClaimAnswer.Verify;
-import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.WeighAnswer.Weighing;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.Words;
+import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundView;
+import io.temporal.common.SearchAttributeKey;
 import io.temporal.common.SearchAttributeUpdate;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
@@ -24,140 +22,118 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator and the query {@code status} see of this run. Nothing decides from it.
- *
- * <p>Current details cost nothing, but need a worker to be read. Search attributes and the memo are events of the history and are there
- * without one: attributes are written whenever they change, the memo only when the refund comes to rest.
+ * What an operator and the query {@code status} see of this run. Current details cost nothing, but need a worker to be read. Search
+ * attributes and the memo are events, so they are written only when the refund waits or ends.
  */
 final class OperatorView {
+    private static final String NOTHING_YET = "nothing yet in this run";
 
     private RefundView now = new RefundView(RefundView.UNACCEPTED, null, 0, null, null);
-    // Whoever started the run knew neither payment nor amount, so that its search attributes are still to tell them.
-    private final boolean startedByName;
+    private @Nullable RefundStatus refund;
+    private @Nullable RefundView writtenAttributes;
+
     private String title;
     private boolean cancelRefused;
-    private String provider = "";
-    private String asked = "nothing yet in this run";
-    private String heard = "nothing yet in this run";
-    private String decided = "nothing yet in this run";
-    private String next = "acceptance";
+    private String asked = NOTHING_YET;
+    private String heard = NOTHING_YET;
+    private String decided = NOTHING_YET;
+    private String next = "read the database";
 
     OperatorView(RefundOrder order) {
-        title = RefundStarts.summary(order);
-        startedByName = RefundOrders.storedKey(order) != null;
+        title = Words.line(RefundStarts.summary(order));
     }
 
     RefundView now() {
         return now;
     }
 
-    /** The word of what the next claim is for, as far as this run knows. */
-    String nextAction() {
-        return now.nextAction() == null ? "ask" : now.nextAction();
+    void accepted(AcceptAnswer answer) {
+        RefundStatus accepted = Answers.accepted(answer);
+        if (accepted != null && refund == null) {
+            know(accepted, "claim");
+        }
     }
 
-    void accepted(RefundOrder order, AcceptedRefund refund) {
-        title = RefundStarts.summary(order);
-        provider = refund.provider();
-        if (startedByName) {
-            Workflow.upsertTypedSearchAttributes(
-                    RefundSearchAttributes.PAYMENT_ID.valueSet(order.paymentId()),
-                    RefundSearchAttributes.AMOUNT_MINOR.valueSet(order.amountMinor()));
+    /** Returns the call's summary: {@code send attempt 1 to ledger, 12.50 EUR}. */
+    String calling(RefundStatus held) {
+        asked = held.nextAction().word() + " attempt " + held.attempt()
+                + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
+                + (held.state().isClosed() ? ", told against " + held.state().word() : "");
+        heard = "no answer yet";
+        decided = "nothing yet";
+        know(held, "write, when the answer is there or its time is over");
+        return asked;
+    }
+
+    /** Returns the write's summary. */
+    String heard(CallReport report) {
+        heard = report.heard();
+        show();
+        return "attempt " + now.attempt() + " heard " + heard;
+    }
+
+    void decided(WriteAnswer written) {
+        decided = written.decided();
+        if (written.refund() != null) {
+            know(written.refund(), "claim");
         }
-        know(refund.status());
+    }
+
+    /** Returns the timer's summary. */
+    String waiting(RefundStatus status, Duration time) {
+        String then = status.state() == RefundState.RUNNING
+                ? "take over from the claim that holds it"
+                : status.nextAction().word()
+                        + (status.reason() == null ? "" : " (" + Words.line(status.reason()) + ")");
+        Instant at =
+                Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(time).truncatedTo(ChronoUnit.SECONDS);
+        rest(status, then + ", at " + at + " (in " + Words.time(time) + ") or when woken");
+        return "wait " + Words.time(time) + ", then " + then;
+    }
+
+    void rest(RefundStatus status, String then) {
+        know(status, then);
+        write();
+    }
+
+    /** Returns the run's result. {@code status}: null if there is no such refund. */
+    RefundResult ended(@Nullable RefundStatus status) {
+        if (status == null) {
+            return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefusalCode.NOT_FOUND.word()));
+        }
+        rest(status, "nothing: it is closed");
+        return Answers.outcome(status);
+    }
+
+    RefundResult refused(RefundResult result) {
+        now = new RefundView(result.state(), null, 0, result.code(), null);
+        next = "nothing: it was refused";
+        show();
+        write();
+        return result;
     }
 
     void cancelRefused() {
         cancelRefused = true;
-        rest(next);
-    }
-
-    void refused(RefundResult result) {
-        know(new RefundView(result.state(), null, 0, result.code(), null));
-        rest("nothing: it was refused");
-    }
-
-    void know(RefundStatus status) {
-        know(new RefundView(
-                status.state().word(),
-                status.state().isClosed() ? null : status.nextAction().word(),
-                status.attempt().number(),
-                status.reason(),
-                status.providerRefundId()));
-    }
-
-    void calling(CallClaim claim, String what) {
-        switch (claim) {
-            case Claimed c -> held(c.fence(), c.action());
-            // It stays closed while it is looked up.
-            case Verify v -> knowAttempt(v.fence());
-        }
-        asking(what);
-    }
-
-    void weighing(Weighing claim) {
-        held(claim.fence(), claim.next());
-        asking("nothing, attempt " + claim.fence().attempt() + " weighs what was told");
-    }
-
-    private void held(Fence fence, NextAction action) {
-        know(new RefundView(
-                RefundState.RUNNING.word(), action.word(), fence.attempt().number(), null, now.providerRefundId()));
-    }
-
-    private void knowAttempt(Fence fence) {
-        know(new RefundView(
-                now.state(), now.nextAction(), fence.attempt().number(), now.reason(), now.providerRefundId()));
-    }
-
-    private void asking(String what) {
-        asked = what;
-        heard = "no answer yet";
-        decided = "nothing yet in this run";
-        next = "decide, when the answer is there or its time is over";
         show();
+        write();
     }
 
-    void heard(ProviderOutcome outcome) {
-        heard = Words.outcome(outcome);
-        show();
-    }
-
-    void decided(String what) {
-        decided = what;
-        show();
-    }
-
-    /** What comes now costs no wait worth an event. */
-    void next(String what) {
-        next = what;
-        show();
-    }
-
-    /** The run waits until {@code in} has passed or somebody wakes it. */
-    void restFor(Duration in, String what) {
-        Instant at = Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(in).truncatedTo(ChronoUnit.SECONDS);
-        rest(what + ", at " + at + " (in " + Words.time(in) + ") or when woken");
-    }
-
-    void rest(String what) {
-        next = what;
-        Workflow.upsertMemo(memo());
-        show();
-    }
-
-    /** For the run that continues this one: Temporal carries search attributes over by itself, but neither memo nor summary. */
+    /** Also for the run that continues this one: Temporal carries search attributes over, but not the memo. */
     Map<String, Object> memo() {
-        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line() : line());
+        String line = now.state() + ", attempt " + now.attempt() + "; asked: " + asked + "; heard: " + heard
+                + "; decided: " + decided + "; next: " + next;
+        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
 
-    private void know(RefundView known) {
-        if (!known.equals(now)) {
-            now = known;
-            writeAttributes();
-        }
+    void know(RefundStatus status, String then) {
+        refund = status;
+        next = then;
+        title = "REFUND " + status.amount() + " of " + status.paymentId();
+        now = Answers.view(status);
         show();
     }
 
@@ -166,7 +142,7 @@ final class OperatorView {
                 "\n",
                 cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
                 "",
-                "**" + now.state() + "**, attempt " + now.attempt() + (provider.isEmpty() ? "" : ", " + provider),
+                "**" + now.state() + "**, attempt " + now.attempt() + (refund == null ? "" : ", " + refund.provider()),
                 "",
                 "- asked: " + asked,
                 "- heard: " + heard,
@@ -175,27 +151,28 @@ final class OperatorView {
                 "- next: " + next));
     }
 
-    private String line() {
-        return now.state() + ", attempt " + now.attempt() + "; asked: " + asked + "; heard: " + heard + "; decided: "
-                + decided + "; next: " + next;
+    private void write() {
+        if (!now.equals(writtenAttributes)) {
+            writtenAttributes = now;
+            boolean inReview = now.state().equals(RefundState.MANUAL_REVIEW.word());
+            List<SearchAttributeUpdate<?>> updates = new ArrayList<>(List.of(
+                    RefundSearchAttributes.STATE.valueSet(now.state()),
+                    RefundSearchAttributes.ATTEMPT.valueSet(now.attempt()),
+                    setOrUnset(RefundSearchAttributes.NEXT_ACTION, now.nextAction()),
+                    setOrUnset(RefundSearchAttributes.REVIEW_REASON, inReview ? now.reason() : null)));
+            if (refund != null) {
+                updates.add(RefundSearchAttributes.PROVIDER.valueSet(refund.provider()));
+                updates.add(RefundSearchAttributes.PAYMENT_ID.valueSet(refund.paymentId()));
+                updates.add(RefundSearchAttributes.AMOUNT_MINOR.valueSet(
+                        refund.amount().minor()));
+            }
+            Workflow.upsertTypedSearchAttributes(updates.toArray(SearchAttributeUpdate[]::new));
+        }
+        // Whatever it says: a command that depended on the wording would not replay once the wording changes.
+        Workflow.upsertMemo(memo());
     }
 
-    private void writeAttributes() {
-        List<SearchAttributeUpdate<?>> updates = new ArrayList<>();
-        updates.add(RefundSearchAttributes.STATE.valueSet(now.state()));
-        updates.add(RefundSearchAttributes.ATTEMPT.valueSet(now.attempt()));
-        if (!provider.isEmpty()) {
-            updates.add(RefundSearchAttributes.PROVIDER.valueSet(provider));
-        }
-        updates.add(
-                now.nextAction() == null
-                        ? RefundSearchAttributes.NEXT_ACTION.valueUnset()
-                        : RefundSearchAttributes.NEXT_ACTION.valueSet(now.nextAction()));
-        boolean inReview = now.state().equals(RefundState.MANUAL_REVIEW.word());
-        updates.add(
-                inReview && now.reason() != null
-                        ? RefundSearchAttributes.REVIEW_REASON.valueSet(now.reason())
-                        : RefundSearchAttributes.REVIEW_REASON.valueUnset());
-        Workflow.upsertTypedSearchAttributes(updates.toArray(SearchAttributeUpdate[]::new));
+    private static SearchAttributeUpdate<String> setOrUnset(SearchAttributeKey<String> key, @Nullable String value) {
+        return value == null ? key.valueUnset() : key.valueSet(value);
     }
 }

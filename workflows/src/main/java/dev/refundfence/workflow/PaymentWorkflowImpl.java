@@ -1,16 +1,23 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow;
 import dev.refundfence.workflow.contract.RegisterResult;
 import io.temporal.workflow.Workflow;
+import org.jspecify.annotations.Nullable;
 
 /** One step: while the database is away, the payment waits here. */
 public final class PaymentWorkflowImpl implements PaymentWorkflow {
 
     @Override
-    public RegisterResult register(PaymentOrder order) {
+    public RegisterResult register(@Nullable PaymentOrder order) {
+        if (order == null) {
+            return RegisterResult.refused(
+                    PaymentRefusal.BODY_INVALID,
+                    "the order must be a JSON object with the fields and types of PaymentOrder");
+        }
         return Workflow.newActivityStub(
                         PaymentActivity.class,
                         RefundSteps.options("register " + order.paymentId()).build())

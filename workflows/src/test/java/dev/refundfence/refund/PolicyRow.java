@@ -108,38 +108,38 @@ enum PolicyRow {
             the look-up did not tell, and never did | send 0 unknown, send 400 declined, look-up 470 unknown | unknown | usual | 7200 | review declined_after_unknown
             """),
     NOT_SENT("NotSent", "the same again, with backoff", "reschedule", """
-            the same again                     | send 0 not_sent                                                                                                                                           | not_sent  | usual | 1           | reschedule send 1.0s not-sent
-            later each time                    | send 0 not_sent, claim-send 1, send 3 not_sent                                                                                                            | not_sent  | usual | 4           | reschedule send 4.0s not-sent
-            five minutes at most               | claim-send 0, claim-send 1, claim-send 2, claim-send 3, claim-send 4, claim-send 5, claim-send 6, claim-send 7, claim-send 8, claim-send 9, claim-send 10 | not_sent  | usual | 11          | reschedule send 300.0s not-sent
-            a look-up stays a look-up          | send 0 unknown, look-up 100 not_sent, claim-look-up 200                                                                                                   | not_sent  | usual | 201         | reschedule reconcile 2.0s not-sent
-            as long as it was asked to wait    | send 0 not_sent                                                                                                                                           | wait 90   | usual | 1           | reschedule send 90.0s not-sent
-            an hour at most                    | send 0 not_sent                                                                                                                                           | wait 9999 | usual | 1           | reschedule send 3600.0s not-sent
-            never hurried                      | send 0 not_sent                                                                                                                                           | wait -5   | usual | 1           | reschedule send 1.0s not-sent
-            a microsecond of budget left       | send 0 not_sent                                                                                                                                           | not_sent  | usual | 7199.999999 | reschedule send 1.0s not-sent
-            a send open, the outage only began | send 0 unknown, look-up 7100 not_sent                                                                                                                     | not_sent  | usual | 7201        | reschedule reconcile 1.0s not-sent
-            all were refused, the key is old   | send 0 declined, send 90000 not_sent | not_sent | usual | 90001 | reschedule send 1.0s not-sent
-            a resend is tried again            | send 0 unknown, send 400 not_sent                                                                                                                         | not_sent  | usual | 401         | reschedule send 1.0s not-sent
+            the same again                     | send 0 not_sent                                                                                                                                           | not_sent  | usual | 1           | reschedule send 1.0s
+            later each time                    | send 0 not_sent, claim-send 1, send 3 not_sent                                                                                                            | not_sent  | usual | 4           | reschedule send 4.0s
+            five minutes at most               | claim-send 0, claim-send 1, claim-send 2, claim-send 3, claim-send 4, claim-send 5, claim-send 6, claim-send 7, claim-send 8, claim-send 9, claim-send 10 | not_sent  | usual | 11          | reschedule send 300.0s
+            a look-up stays a look-up          | send 0 unknown, look-up 100 not_sent, claim-look-up 200                                                                                                   | not_sent  | usual | 201         | reschedule reconcile 2.0s
+            as long as it was asked to wait    | send 0 not_sent                                                                                                                                           | wait 90   | usual | 1           | reschedule send 90.0s
+            an hour at most                    | send 0 not_sent                                                                                                                                           | wait 9999 | usual | 1           | reschedule send 3600.0s
+            never hurried                      | send 0 not_sent                                                                                                                                           | wait -5   | usual | 1           | reschedule send 1.0s
+            a microsecond of budget left       | send 0 not_sent                                                                                                                                           | not_sent  | usual | 7199.999999 | reschedule send 1.0s
+            a send open, the outage only began | send 0 unknown, look-up 7100 not_sent                                                                                                                     | not_sent  | usual | 7201        | reschedule reconcile 1.0s
+            all were refused, the key is old   | send 0 declined, send 90000 not_sent | not_sent | usual | 90001 | reschedule send 1.0s
+            a resend is tried again            | send 0 unknown, send 400 not_sent                                                                                                                         | not_sent  | usual | 401         | reschedule send 1.0s
             """),
     NOT_SENT_RESEND_OVER("NotSent", "a resend that may not begin any more", "reschedule reconcile", """
-            a resend whose key grew old asks   | send 0 unknown, send 82000 not_sent | not_sent | usual   | 82792 | reschedule reconcile 1.0s not-sent
-            a resend that nobody promised asks | send 0 unknown, send 400 not_sent   | not_sent | nothing | 401   | reschedule reconcile 1.0s not-sent
+            a resend whose key grew old asks   | send 0 unknown, send 82000 not_sent | not_sent | usual   | 82792 | reschedule reconcile 1.0s
+            a resend that nobody promised asks | send 0 unknown, send 400 not_sent   | not_sent | nothing | 401   | reschedule reconcile 1.0s
             """),
     NOT_SENT_OPEN_TOO_LONG("NotSent", "`unknown-for` is used up and a send is open", "review outcome_unknown", """
-            a send open, the outage used it up | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown not-sent
-            disputed, but a send is open       | send 0 unknown, send 400 not_sent                       | disputed | usual | 7600 | review outcome_unknown not-sent
+            a send open, the outage used it up | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown
+            disputed, but a send is open       | send 0 unknown, send 400 not_sent                       | disputed | usual | 7600 | review outcome_unknown
             """),
     NOT_SENT_ALTERED("NotSent", "the stored request is not the order", "review request_altered", """
-            at once | claim-send 0 | altered | usual | 1 | review request_altered not-sent
+            at once | claim-send 0 | altered | usual | 1 | review request_altered
             """),
     NOT_SENT_DISPUTED(
             "NotSent",
             "`unknown-for` is used up, no send is open, the payment is disputed",
             "review payment_disputed",
             """
-            disputed to the end | claim-send 0 | disputed | usual | 7200 | review payment_disputed not-sent
+            disputed to the end | claim-send 0 | disputed | usual | 7200 | review payment_disputed
             """),
     NOT_SENT_TOO_LONG("NotSent", "`unknown-for` is used up, no send is open", "review provider_unreachable", """
-            budget used up | send 0 not_sent | not_sent | usual | 7200 | review provider_unreachable not-sent
+            budget used up | send 0 not_sent | not_sent | usual | 7200 | review provider_unreachable
             """),
     UNKNOWN_SEND("Unknown", "after a send: once it can be seen", "reschedule reconcile", """
             after a send: when it can be seen | send 0 unknown | unknown | usual | 1 | reschedule reconcile 60.0s

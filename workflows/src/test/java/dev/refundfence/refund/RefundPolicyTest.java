@@ -11,6 +11,7 @@ import dev.refundfence.refund.PolicyRow.Example;
 import dev.refundfence.refund.PolicyRow.Given;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
+import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -21,6 +22,7 @@ import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -107,18 +109,14 @@ class RefundPolicyTest {
     private static String brief(Decision decision) {
         return switch (decision) {
             case Decision.Complete complete -> "complete " + complete.providerRefundId();
-            case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after()) + mark(next.why());
+            case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
             case Decision.Fail fail -> "fail " + fail.code();
-            case Decision.Review review -> "review " + review.reason().word() + mark(review.why());
+            case Decision.Review review -> "review " + review.reason().word();
         };
     }
 
     private static String seconds(Duration wait) {
         return wait.toMillis() / 1000.0 + "s";
-    }
-
-    private static String mark(Decision.Why why) {
-        return why.notSent() ? " not-sent" : "";
     }
 
     @ParameterizedTest
@@ -133,5 +131,23 @@ class RefundPolicyTest {
                 .isInstanceOf(Decision.Review.class);
         assertThat(RefundPolicy.decide(told.facts(Story.at(899_000)), outcome, Contracts.USUAL, Story.at(900_001)))
                 .isInstanceOf(Reschedule.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "send 0 unknown, REPLAYS_ACCEPTED, true",
+        "send 0 -, REPLAYS_ACCEPTED, true",
+        "send 0 not_sent, REPLAYS_ACCEPTED, false",
+        "claim-send 0, REPLAYS_ACCEPTED, false",
+        "send 0 declined, REPLAYS_ACCEPTED, false",
+        "send 0 declined, REPLAYS_EVERY_ANSWER, true"
+    })
+    void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String story, Resend resend, boolean inDoubt) {
+        ProviderContract contract = Contracts.resending(resend);
+        RefundFacts facts = Story.of(story).facts();
+        Instant end = Story.START.plus(contract.resendWindow());
+
+        assertThat(facts.isKeyTooOld(contract, end.minusNanos(1000))).isFalse();
+        assertThat(facts.isKeyTooOld(contract, end)).isEqualTo(inDoubt);
     }
 }

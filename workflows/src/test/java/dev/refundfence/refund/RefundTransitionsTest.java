@@ -3,6 +3,7 @@ package dev.refundfence.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.refund.RefundTransitions.Booking;
 import dev.refundfence.refund.RefundTransitions.Row;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,7 @@ class RefundTransitionsTest {
     @ParameterizedTest
     @MethodSource("rows")
     void every_row_leads_where_it_says(Row row) {
-        assertThat(RefundTransitions.next(row.from(), row.cause())).isEqualTo(row.to());
+        assertThat(RefundTransitions.of(row.from(), row.cause())).isEqualTo(row);
     }
 
     @ParameterizedTest
@@ -28,7 +29,7 @@ class RefundTransitionsTest {
     void whatever_has_no_row_is_refused_by_state_and_cause(RefundState from) {
         for (Cause cause : Cause.values()) {
             if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
-                assertThatThrownBy(() -> RefundTransitions.next(from, cause))
+                assertThatThrownBy(() -> RefundTransitions.of(from, cause))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessage("no transition from " + from.word() + " by " + cause.word());
             }
@@ -37,14 +38,14 @@ class RefundTransitionsTest {
 
     @Test
     void a_refund_that_was_not_stored_can_only_be_accepted_or_refused() {
-        assertThatThrownBy(() -> RefundTransitions.next(null, Cause.COMPLETED))
+        assertThatThrownBy(() -> RefundTransitions.of(null, Cause.COMPLETED))
                 .hasMessage("no transition from nothing by completed");
     }
 
     @Test
     void two_rows_for_the_same_state_and_cause_are_refused() {
-        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING);
-        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED);
+        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
+        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED, Booking.NONE, null);
 
         assertThatThrownBy(() -> RefundTransitions.tabulate(List.of(one, other)))
                 .isInstanceOf(IllegalStateException.class)
@@ -53,7 +54,7 @@ class RefundTransitionsTest {
 
     @Test
     void nobody_can_add_a_row() {
-        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING);
+        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
 
         assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
@@ -63,12 +64,43 @@ class RefundTransitionsTest {
         assertThat(rows())
                 .filteredOn(row -> row.from() != null && row.from().isClosed())
                 .containsExactlyInAnyOrder(
-                        new Row(RefundState.SUCCEEDED, Cause.RETURNED, RefundState.RETURNED),
-                        new Row(RefundState.FAILED, Cause.CONFIRM_SUCCEEDED, RefundState.SUCCEEDED));
+                        RefundTransitions.of(RefundState.SUCCEEDED, Cause.RETURNED),
+                        RefundTransitions.of(RefundState.FAILED, Cause.CONFIRM_SUCCEEDED));
     }
 
     @Test
     void every_cause_has_its_row() {
         assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(Cause.values()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void the_money_moves_from_where_the_old_state_keeps_it_to_where_the_new_one_does(Row row) {
+        String from = keptAs(row.from());
+        assertThat(from + " to " + keptAs(row.to()))
+                .isEqualTo(
+                        switch (row.money()) {
+                            case NONE -> from + " to " + from;
+                            case RESERVE -> "free to reserved";
+                            case BOOK -> "reserved to refunded";
+                            case BOOK_UNRESERVED -> "free to refunded";
+                            case RELEASE -> "reserved to free";
+                            case REOPEN -> "refunded to free";
+                        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void the_caller_hears_of_acceptance_review_and_every_end(Row row) {
+        boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
+        String ofState = told ? "refund." + row.to().word() : null;
+        assertThat(row.event()).isEqualTo(row.cause() == Cause.ACCEPTED ? "refund.accepted" : ofState);
+    }
+
+    private static String keptAs(RefundState state) {
+        if (state == RefundState.SUCCEEDED) {
+            return "refunded";
+        }
+        return state == null || state.isClosed() ? "free" : "reserved";
     }
 }

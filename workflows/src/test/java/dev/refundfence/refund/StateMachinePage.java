@@ -32,20 +32,32 @@ final class StateMachinePage {
                 %s
                 ```
 
-                | from | cause | to |
-                |---|---|---|
+                | from | cause | to | money | event |
+                |---|---|---|---|---|
                 %s
                 """.formatted(
-                REWRITE,
-                unreached(rows),
-                lines(
-                        rows,
-                        row -> "    " + node(row.from()) + " --> " + node(row.to()) + " : "
-                                + row.cause().word()),
-                ends(rows),
-                lines(
-                        rows,
-                        row -> "| " + word(row.from()) + " | `" + row.cause().word() + "` | " + word(row.to()) + " |"));
+                        REWRITE,
+                        unreached(rows),
+                        lines(
+                                rows,
+                                row -> "    " + node(row.from()) + " --> " + node(row.to()) + " : "
+                                        + row.cause().word()),
+                        ends(rows),
+                        lines(rows, StateMachinePage::tableLine));
+    }
+
+    private static String tableLine(Row row) {
+        String money = switch (row.money()) {
+            case NONE -> "-";
+            case RESERVE -> "reserve the amount";
+            case BOOK -> "book the reserved amount";
+            case BOOK_UNRESERVED -> "book without a reservation";
+            case RELEASE -> "release the reservation";
+            case REOPEN -> "make the amount refundable again";
+        };
+        String event = row.event() == null ? "-" : "`" + row.event() + "`";
+        return "| %s | `%s` | %s | %s | %s |"
+                .formatted(word(row.from()), row.cause().word(), word(row.to()), money, event);
     }
 
     private static String lines(List<Row> rows, Function<Row, String> line) {

@@ -121,10 +121,4 @@ class VocabularyTest {
     void a_stored_cause_is_read_back(Cause cause) {
         assertThat(Cause.of(cause.word())).isEqualTo(cause);
     }
-
-    @ParameterizedTest
-    @EnumSource(ReviewReason.class)
-    void a_stored_review_reason_is_read_back(ReviewReason reason) {
-        assertThat(ReviewReason.of(reason.word())).isEqualTo(reason);
-    }
 }

@@ -22,11 +22,9 @@ final class Beside<T> {
 
     /** Returns once the call is inside a method of that name: then the server was asked. */
     Beside<T> isIn(String method) {
-        while (!call.isDone()
-                && Arrays.stream(thread.getStackTrace())
-                        .noneMatch(frame -> frame.getMethodName().equals(method))) {
-            Thread.onSpinWait();
-        }
+        Stage.until(() -> call.isDone()
+                || Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals(method)));
         return this;
     }
 

@@ -4,35 +4,32 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 
 /** A port of this machine behind which a server is that was ready before anybody could ask it. */
 final class Door implements AutoCloseable {
 
     private final ServerSocket door;
-    private final int behind;
+    private final URI behind;
 
-    private Door(ServerSocket door, int behind) {
+    private Door(ServerSocket door, URI behind) {
         this.door = door;
         this.behind = behind;
     }
 
-    /** {@code server}: host and port, on this machine. */
+    /** {@code server}: host and port. */
     static Door open(int port, String server) throws IOException {
         ServerSocket socket = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-        Door door = new Door(socket, Integer.parseInt(server.substring(server.lastIndexOf(':') + 1)));
+        Door door = new Door(socket, URI.create("tcp://" + server));
         Thread.startVirtualThread(door::letIn);
         return door;
-    }
-
-    String address() {
-        return "127.0.0.1:" + door.getLocalPort();
     }
 
     private void letIn() {
         try {
             while (true) {
                 Socket caller = door.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), behind);
+                Socket server = new Socket(behind.getHost(), behind.getPort());
                 Thread.startVirtualThread(() -> carry(caller, server));
                 Thread.startVirtualThread(() -> carry(server, caller));
             }

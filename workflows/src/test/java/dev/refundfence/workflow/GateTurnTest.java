@@ -3,6 +3,7 @@ package dev.refundfence.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -23,7 +24,7 @@ class GateTurnTest {
 
     @Test
     void callers_take_turns() {
-        assertThat(GateTurn.of(null, "shop").getFairnessKey()).isEqualTo("shop");
+        assertThat(GateTurn.of(Given.due(), "shop").getFairnessKey()).isEqualTo("shop");
     }
 
     private static int key(RefundState state, long attempt) {
@@ -31,8 +32,17 @@ class GateTurnTest {
     }
 
     private static int key(RefundState state, long attempt, String providerRefundId) {
-        RefundStatus status =
-                new RefundStatus(1, state, NextAction.SEND, new Attempt(attempt), null, null, providerRefundId, false);
+        RefundStatus status = new RefundStatus(
+                1,
+                "ledger",
+                "pay-1",
+                new Money(1, "EUR"),
+                state,
+                NextAction.SEND,
+                new Attempt(attempt),
+                null,
+                null,
+                providerRefundId);
         return GateTurn.of(status, "shop").getPriorityKey();
     }
 }

@@ -1,140 +1,114 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.AcceptedRefund;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
-import dev.refundfence.refund.VerifyEnd;
-import dev.refundfence.refund.WeighAnswer.Weighing;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.ClaimActivity.ClaimRequest;
-import dev.refundfence.workflow.contract.RefundActivities.DecideResult;
-import dev.refundfence.workflow.contract.RefundActivities.DecideVerifyResult;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.FailureTypes;
+import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
-import java.util.List;
+import java.time.Instant;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** The answers that the tests are written in. */
 final class Given {
-
-    static final long JOB = 7;
-    static final RefundOrder ORDER = RefundOrder.of("shop", "order-1", "pay-1001", 1250, "EUR");
+    static final Duration DAY = Duration.ofDays(1);
+    private static final long JOB = 7;
+    private static final Money AMOUNT = new Money(1250, "EUR");
 
     private Given() {}
 
     static AcceptAnswer accepted() {
-        return new AcceptAnswer.Accepted(new AcceptedRefund("ledger", ready(NextAction.SEND, 0, Duration.ZERO), null));
+        return new AcceptAnswer.Accepted(due(), "key-1", Instant.EPOCH);
     }
 
-    static AcceptAnswer alreadyAccepted(RefundStatus status) {
-        return new AcceptAnswer.AlreadyAccepted(new AcceptedRefund("ledger", status, null));
+    static AcceptAnswer alreadyAccepted(RefundStatus refund) {
+        return new AcceptAnswer.AlreadyAccepted(refund);
     }
 
     static AcceptAnswer refused(RefusalCode code) {
         return new AcceptAnswer.Refused(code, "refused by the script");
     }
 
-    /** The row gives the claim that was asked for. */
-    static Function<ClaimRequest, ClaimAnswer> claimed(NextAction action, long attempt) {
-        return request -> new ClaimAnswer.Claimed(fence(request, attempt), action, false);
+    static AcceptAnswer conflict() {
+        return new AcceptAnswer.Conflict("aaaaaaaaaa", "bbbbbbbbbb");
     }
 
-    /** The row gives a claim that only weighs. */
-    static Function<ClaimRequest, ClaimAnswer> weighing(NextAction next, long attempt) {
-        return request -> new ClaimAnswer.Weigh(new Weighing(fence(request, attempt), next));
+    static Function<UUID, ClaimAnswer> claimed(RefundStatus held) {
+        return id -> new ClaimAnswer(Result.CLAIMED, held, new Fence(JOB, held.attempt(), id));
     }
 
-    /** The row gives a claim that looks up evidence against a refund that is closed so. */
-    static Function<ClaimRequest, ClaimAnswer> verifying(RefundState closedAs, long attempt) {
-        return request -> new ClaimAnswer.Verify(new Verifying(fence(request, attempt), closedAs));
+    static ClaimAnswer unclaimed(Result why, RefundStatus refund) {
+        return new ClaimAnswer(why, refund, null);
     }
 
-    static DecideVerifyResult ended(VerifyEnd end) {
-        return new DecideVerifyResult(end, List.of(41L));
+    static CallReport heard(Verdict verdict) {
+        return new CallReport(
+                verdict, verdict == Verdict.COMPLETE ? "succeeded as re_1" : "unknown: the connection was cut");
     }
 
-    static Fence fence(ClaimRequest request, long attempt) {
-        return new Fence(request.jobId(), new Attempt(attempt), request.claimId());
+    static WriteAnswer applied(RefundStatus refund) {
+        return new WriteAnswer(WriteAnswer.Result.APPLIED, refund, "as the script says");
     }
 
-    static CallReport heard(ProviderOutcome outcome) {
-        return new CallReport.Ended(outcome, null);
+    /** The database is away, and the next try is after that time. */
+    static ApplicationFailure away(Duration nextTry) {
+        ApplicationFailure failure = ApplicationFailure.newFailureWithCauseAndDelay(
+                "the database is away", FailureTypes.DATABASE, null, nextTry);
+        failure.setStackTrace(new StackTraceElement[0]);
+        return failure;
     }
 
-    static DecideResult decided(Decision decision) {
-        return new DecideResult(decision, List.of());
+    /** Just accepted. */
+    static RefundStatus due() {
+        return status(RefundState.READY, NextAction.SEND, 0, null).delayed(Duration.ZERO, null);
     }
 
-    static DecideResult completed() {
-        return decided(new Decision.Complete("re_1"));
+    /** Sent once, and to be looked up. */
+    static RefundStatus waiting(Duration dueIn) {
+        return status(RefundState.READY, NextAction.RECONCILE, 1, null).delayed(dueIn, null);
     }
 
-    static DecideResult rescheduled(NextAction next, Duration after) {
-        return decided(new Decision.Reschedule(next, after, Decision.Why.because("the script says so")));
-    }
-
-    static DecideResult reviewed() {
-        return decided(new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Decision.Why.because("nobody knows")));
-    }
-
-    static WriteAnswer applied(RefundStatus status) {
-        return new WriteAnswer.Applied(status);
-    }
-
-    static RefundStatus ready(NextAction next, long attempt, Duration dueIn) {
-        return new RefundStatus(JOB, RefundState.READY, next, new Attempt(attempt), dueIn, null, null, false);
-    }
-
-    static RefundStatus running(long attempt) {
-        return status(RefundState.RUNNING, attempt, null, null);
+    static RefundStatus running(NextAction action, long attempt) {
+        return status(RefundState.RUNNING, action, attempt, null).delayed(Duration.ofSeconds(30), null);
     }
 
     static RefundStatus succeeded(long attempt) {
-        return status(RefundState.SUCCEEDED, attempt, null, "re_1");
+        return status(RefundState.SUCCEEDED, NextAction.RECONCILE, attempt, null);
     }
 
     static RefundStatus cancelled() {
-        return status(RefundState.CANCELLED, 0, null, null);
+        return status(RefundState.CANCELLED, NextAction.SEND, 0, null);
     }
 
     static RefundStatus returned(long attempt) {
-        return status(RefundState.RETURNED, attempt, "account_closed", "re_1");
-    }
-
-    /** The same, and evidence about it waits that nobody weighed. */
-    static RefundStatus told(RefundStatus status) {
-        return new RefundStatus(
-                status.jobId(),
-                status.state(),
-                status.nextAction(),
-                status.attempt(),
-                status.dueIn(),
-                status.reason(),
-                status.providerRefundId(),
-                true);
+        return status(RefundState.RETURNED, NextAction.RECONCILE, attempt, "account_closed");
     }
 
     static RefundStatus failed(long attempt, String code) {
-        return status(RefundState.FAILED, attempt, code, null);
+        return status(RefundState.FAILED, NextAction.RECONCILE, attempt, code);
     }
 
-    static RefundStatus inReview(long attempt) {
-        return status(RefundState.MANUAL_REVIEW, attempt, ReviewReason.OUTCOME_UNKNOWN.word(), null);
+    static RefundStatus inReview() {
+        return status(RefundState.MANUAL_REVIEW, NextAction.RECONCILE, 1, "outcome_unknown");
     }
 
-    private static RefundStatus status(RefundState state, long attempt, String reason, String providerRefundId) {
-        return new RefundStatus(
-                JOB, state, NextAction.RECONCILE, new Attempt(attempt), null, reason, providerRefundId, false);
+    static RefundStatus contradicted(RefundStatus closed, Duration dueIn) {
+        return closed.delayed(dueIn, closed.reason());
+    }
+
+    private static RefundStatus status(RefundState state, NextAction next, long attempt, String reason) {
+        String id = state == RefundState.SUCCEEDED || state == RefundState.RETURNED ? "re_1" : null;
+        return new RefundStatus(JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), null, reason, id);
     }
 }

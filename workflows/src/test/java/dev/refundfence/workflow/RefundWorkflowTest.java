@@ -1,50 +1,219 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.accepted;
+import static dev.refundfence.workflow.Given.DAY;
 import static dev.refundfence.workflow.Given.applied;
+import static dev.refundfence.workflow.Given.away;
 import static dev.refundfence.workflow.Given.claimed;
-import static dev.refundfence.workflow.Given.completed;
+import static dev.refundfence.workflow.Given.contradicted;
+import static dev.refundfence.workflow.Given.due;
+import static dev.refundfence.workflow.Given.failed;
 import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.ready;
-import static dev.refundfence.workflow.Given.rescheduled;
+import static dev.refundfence.workflow.Given.refused;
+import static dev.refundfence.workflow.Given.returned;
+import static dev.refundfence.workflow.Given.running;
 import static dev.refundfence.workflow.Given.succeeded;
+import static dev.refundfence.workflow.Given.unclaimed;
+import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.Stage.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundResult;
+import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** The loop: what follows each answer of a claim, a call and a write. */
+@Timeout(60)
 class RefundWorkflowTest {
 
-    private final Script script = new Script().on("accept", accepted());
+    private final Script script = new Script();
+
+    @AutoClose
+    private final Stage stage = Stage.skippingTime(script);
 
     @Test
     void a_refund_that_is_answered_at_once_takes_one_claim_and_one_call() {
-        script.on("gate", claimed(NextAction.SEND, 1))
-                .on("send", heard(new ProviderOutcome.Succeeded("re_1")))
-                .on("decide", completed())
-                .on("complete", applied(succeeded(1)));
-        try (Stage stage = Stage.with(script)) {
-            assertThat(stage.run()).isEqualTo(new RefundResult("succeeded", "re_1", null));
-        }
-        assertThat(script.steps()).containsExactly("accept", "gate", "send", "decide", "complete");
+        succeedsAfter("claim", "send", "complete");
+
+        Fence fence = new Fence(7, new Attempt(1), (UUID) script.asked("claim").getFirst());
+        assertThat(script.asked("send")).containsExactly(fence);
+        assertThat(script.asked("complete")).containsExactly(fence);
     }
 
     @Test
-    void a_lost_reply_is_looked_up_and_never_sent_again() {
-        script.on("gate", claimed(NextAction.SEND, 1), claimed(NextAction.RECONCILE, 2))
-                .on("send", heard(new ProviderOutcome.Unknown("the connection was cut")))
-                .on("reconcile", heard(new ProviderOutcome.Succeeded("re_1")))
-                .on("decide", rescheduled(NextAction.RECONCILE, Duration.ofSeconds(5)), completed())
-                .on("reschedule", applied(ready(NextAction.RECONCILE, 1, Duration.ofSeconds(5))))
-                .on("complete", applied(succeeded(2)));
-        try (Stage stage = Stage.with(script)) {
-            assertThat(stage.run().state()).isEqualTo("succeeded");
+    void a_lost_reply_is_looked_up_until_it_is_known_and_never_sent_again() {
+        script.on("send", heard(Verdict.RESCHEDULE))
+                .on("reconcile", heard(Verdict.RESCHEDULE))
+                .on("reschedule", applied(waiting(DAY)), applied(waiting(DAY)));
+
+        succeedsAfter(
+                "claim", "send", "reschedule", "claim", "reconcile", "reschedule", "claim", "reconcile", "complete");
+        assertThat(script.asked("claim")).doesNotHaveDuplicates();
+        assertThat(timers()).hasSize(2);
+    }
+
+    @Test
+    void a_definite_refusal_fails_the_refund() {
+        script.on("send", heard(Verdict.FAIL));
+
+        assertThat(stage.run()).isEqualTo(new RefundResult("failed", null, "no_such_debit"));
+    }
+
+    @Test
+    void what_the_write_did_counts_and_not_its_name() {
+        script.on("send", heard(Verdict.FAIL)).on("fail", applied(succeeded(1)));
+
+        succeedsAfter("claim", "send", "fail");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SPENT", "BUSY", "NOT_DUE", "PAUSED"})
+    void a_refused_claim_waits_until_the_refund_is_due_and_asks_with_a_new_id(Result why) {
+        script.on("claim", unclaimed(why, waiting(DAY.plusNanos(1000))));
+
+        succeedsAfter("claim", "claim", "reconcile", "complete");
+        assertThat(script.asked("claim")).doesNotHaveDuplicates();
+        assertThat(timers()).containsExactly(DAY.plusMillis(1));
+    }
+
+    @Test
+    void without_room_in_the_budget_the_claim_is_taken_at_the_gate() {
+        script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
+
+        succeedsAfter("claim", "gate", "send", "complete");
+    }
+
+    @Test
+    void a_refund_that_was_closed_while_it_waited_at_the_gate_is_not_called_for() {
+        script.on("claim", unclaimed(Result.NEEDS_GATE, due())).on("gate", unclaimed(Result.CLOSED, succeeded(4)));
+
+        succeedsAfter("claim", "gate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"accept", "claim", "gate", "complete"})
+    void a_step_that_failed_is_asked_the_same_again(String step) {
+        script.on(step, away(Duration.ofMillis(1))).on("claim", unclaimed(Result.NEEDS_GATE, due()));
+
+        assertThat(stage.run().state()).isEqualTo("succeeded");
+        assertThat(script.asked(step))
+                .hasSize(2)
+                .containsOnly(script.asked(step).getFirst());
+    }
+
+    @Test
+    void a_call_that_breaks_off_is_never_retried() {
+        script.on("send", new IllegalStateException("a defect of the adapter"));
+
+        succeedsAfter("claim", "send", "reschedule", "claim", "reconcile", "complete");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"send, reschedule", "complete, complete"})
+    void a_step_that_hangs_is_given_up(String step, String next) {
+        Script hangs = new Script();
+        try (Stage hanging = Stage.hanging(hangs, step)) {
+            assertThat(hanging.run().state()).isEqualTo("succeeded");
+            assertThat(hangs.steps()).containsSequence(step, next).containsOnlyOnce("send");
         }
-        assertThat(script.steps())
-                .containsExactly(
-                        "accept", "gate", "send", "decide", "reschedule", "gate", "reconcile", "decide", "complete");
+    }
+
+    @Test
+    void a_call_that_was_superseded_writes_nothing_and_claims_again_at_once() {
+        script.on("send", heard(Verdict.SUPERSEDED));
+
+        succeedsAfter("claim", "send", "claim", "reconcile", "complete");
+        assertThat(timers()).isEmpty();
+    }
+
+    @Test
+    void a_superseded_write_asks_how_things_stand_even_of_a_closed_refund() {
+        script.stored(succeeded(1))
+                .on("claim", claimed(contradicted(succeeded(2), DAY)), unclaimed(Result.CLOSED, returned(3)))
+                .on("complete", WriteAnswer.SUPERSEDED);
+
+        assertThat(stage.run().state()).isEqualTo("returned");
+        assertThat(script.steps()).containsExactly("accept", "claim", "reconcile", "complete", "claim");
+    }
+
+    @Test
+    void a_write_whose_answer_was_lost_goes_on_from_the_row() {
+        script.on("complete", new WriteAnswer(WriteAnswer.Result.ALREADY_APPLIED, succeeded(1), "completed"));
+
+        succeedsAfter("claim", "send", "complete");
+    }
+
+    @Test
+    void a_review_stays_open_until_it_is_woken_and_resolved() {
+        script.on("send", heard(Verdict.MANUAL_REVIEW));
+        stage.start(stage.order);
+        stage.awaitRest();
+        Stage.skip(Duration.ofDays(30));
+        assertThat(script.steps()).endsWith("manualReview");
+
+        stage.wake();
+        until(() -> script.asked("claim").size() == 2);
+        script.stored(waiting(Duration.ZERO));
+        stage.wake();
+
+        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(script.steps()).endsWith("manualReview", "claim", "claim", "reconcile", "complete");
+    }
+
+    @Test
+    void a_closed_refund_that_is_contradicted_keeps_its_run_until_that_is_settled() {
+        script.on("complete", applied(contradicted(succeeded(1), DAY)))
+                .on("claim", claimed(running(NextAction.SEND, 1)), claimed(contradicted(succeeded(2), DAY)))
+                .on("reconcile", heard(Verdict.FAIL))
+                .on("fail", applied(returned(2)));
+
+        assertThat(stage.run()).isEqualTo(new RefundResult("returned", "re_1", "account_closed"));
+        assertThat(timers()).hasSize(1);
+    }
+
+    @Test
+    void a_stored_refusal_that_is_contradicted_is_looked_up() {
+        RefundStatus refusal = failed(1, "exceeds_refundable");
+        script.on("accept", refused(RefusalCode.EXCEEDS_REFUNDABLE))
+                .on("claim", claimed(contradicted(refusal, DAY)))
+                .on("complete", applied(refusal));
+
+        assertThat(stage.run()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
+        assertThat(script.steps()).containsExactly("accept", "claim", "reconcile", "complete");
+    }
+
+    @Test
+    void a_closed_refund_that_is_started_again_answers_what_is_stored() {
+        script.stored(succeeded(3));
+
+        succeedsAfter("claim");
+    }
+
+    private void succeedsAfter(String... steps) {
+        assertThat(stage.run()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(script.steps().stream().skip(1)).containsExactly(steps);
+    }
+
+    private List<Duration> timers() {
+        return stage.events(HistoryEvent::hasTimerStartedEventAttributes).stream()
+                .map(event -> event.getTimerStartedEventAttributes().getStartToFireTimeout())
+                .map(time -> Duration.ofSeconds(time.getSeconds(), time.getNanos()))
+                .toList();
     }
 }

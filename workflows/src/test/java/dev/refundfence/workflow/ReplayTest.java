@@ -4,24 +4,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.workflow.contract.AcceptResult;
 import dev.refundfence.workflow.contract.CancelResult;
-import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.testing.WorkflowReplayer;
+import io.temporal.worker.Worker;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A refund waits for weeks: what a released version began, every later one must be able to go on with. */
 class ReplayTest {
+
+    @AutoClose
+    private static final TestWorkflowEnvironment ENVIRONMENT =
+            TestWorkflowEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
+                    .setWorkflowClientOptions(ScriptedWorkers.CLIENT)
+                    .build());
 
     @ParameterizedTest
     @EnumSource
@@ -36,17 +42,12 @@ class ReplayTest {
     }
 
     private static void replay(Path path, Class<?> implementation) throws Exception {
-        TestEnvironmentOptions options = TestEnvironmentOptions.newBuilder()
-                .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
-                        .setDataConverter(RefundDataConverter.create())
-                        .build())
-                .build();
-        try (TestWorkflowEnvironment environment = TestWorkflowEnvironment.newInstance(options)) {
-            WorkflowReplayer.replayWorkflowExecutionFromResource(path.resource(), environment, implementation);
-        }
+        Worker worker = ENVIRONMENT.newWorker(path + " " + implementation.getSimpleName());
+        worker.registerWorkflowImplementationTypes(implementation);
+        WorkflowReplayer.replayWorkflowExecutionFromResource("histories/0.1.0/" + path.file(), worker);
     }
 
-    /** What must never be released: it waits before it accepts. */
+    /** What must never be released: it waits before it claims. */
     public static final class WaitsFirst implements RefundWorkflow {
 
         @Override
@@ -57,7 +58,7 @@ class ReplayTest {
 
         @Override
         public AcceptResult accept(RefundOrder order, @Nullable String ticket) {
-            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null, null);
+            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null, null, null);
         }
 
         @Override
@@ -67,11 +68,6 @@ class ReplayTest {
 
         @Override
         public void wake() {
-            throw new UnsupportedOperationException("never sent in this test");
-        }
-
-        @Override
-        public void evidence() {
             throw new UnsupportedOperationException("never sent in this test");
         }
 

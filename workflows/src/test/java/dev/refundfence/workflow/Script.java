@@ -1,21 +1,33 @@
 package dev.refundfence.workflow;
 
+import static dev.refundfence.workflow.Given.accepted;
+import static dev.refundfence.workflow.Given.alreadyAccepted;
+import static dev.refundfence.workflow.Given.applied;
+import static dev.refundfence.workflow.Given.cancelled;
+import static dev.refundfence.workflow.Given.claimed;
+import static dev.refundfence.workflow.Given.failed;
+import static dev.refundfence.workflow.Given.heard;
+import static dev.refundfence.workflow.Given.inReview;
+import static dev.refundfence.workflow.Given.refused;
+import static dev.refundfence.workflow.Given.running;
+import static dev.refundfence.workflow.Given.succeeded;
+import static dev.refundfence.workflow.Given.unclaimed;
+import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.Stage.until;
+
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyAnswer.Verifying;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.ClaimActivity;
-import dev.refundfence.workflow.contract.PaymentActivity;
-import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
-import dev.refundfence.workflow.contract.RegisterResult;
 import io.temporal.failure.ApplicationFailure;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,174 +35,144 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Activities that answer what a test wrote down, in its order, and remember what they were asked. */
-final class Script implements RefundActivities {
-
-    /** One call of an activity. {@code step}: its name, or {@code gate} for a claim at the gate. */
-    record Asked(String step, Object request) {}
+/**
+ * Stands in for the activities of one refund. A step answers what the test wrote down; after that, as if the provider paid at once.
+ * Steps go by their activity's name, except {@code gate} (a claim there) and {@code recall} (an accept that only names the refund).
+ */
+final class Script {
+    private record Asked(String step, Object request) {}
 
     private final Map<String, Deque<Object>> answers = new HashMap<>();
+    private final Map<String, CompletableFuture<Boolean>> blocked = new ConcurrentHashMap<>();
     private final List<Asked> asked = new ArrayList<>();
-    private AcceptAnswer row = Given.refused(RefusalCode.NOT_FOUND);
+    private RefundStatus row;
 
-    /**
-     * What {@code step} answers next, one by one. A {@link Function} gets the request and answers; an exception is thrown; anything else is
-     * the answer.
-     */
+    /** What {@code step} answers next, one by one. A {@link Function} gets the last argument; an exception or error is thrown. */
     synchronized Script on(String step, Object... next) {
         answers.computeIfAbsent(step, s -> new ArrayDeque<>()).addAll(Arrays.asList(next));
         return this;
     }
 
-    /** Which steps were asked, in order. */
+    /** Changes the refund's row. Answers that carry a status do so too. */
+    synchronized Script stored(RefundStatus refund) {
+        row = refund;
+        return this;
+    }
+
+    /** The step's first execution does not return until it is released. */
+    Script block(String step) {
+        blocked.put(step, new CompletableFuture<>());
+        return this;
+    }
+
+    void release(String step) {
+        blocked.get(step).complete(true);
+    }
+
+    void releaseAll() {
+        blocked.keySet().forEach(this::release);
+    }
+
+    void awaitStep(String step) {
+        until(() -> steps().contains(step));
+    }
+
     synchronized List<String> steps() {
         return asked.stream().map(Asked::step).toList();
     }
 
-    /** What {@code step} was asked, in order. */
-    synchronized <T> List<T> asked(String step, Class<T> type) {
+    /** The last argument of each execution of that step. */
+    synchronized List<Object> asked(String step) {
         return asked.stream()
                 .filter(a -> a.step().equals(step))
                 .map(Asked::request)
-                .map(type::cast)
                 .toList();
     }
 
-    /** The claims of one queue. */
-    ClaimActivity claims(String step) {
-        return request -> answer(step, request, ClaimAnswer.class);
-    }
-
-    /** The door for payments. */
-    PaymentActivity payments() {
-        return order -> answer("register", order, RegisterResult.class);
-    }
-
-    /** An order that only names the refund is a step of its own, {@code recall}: it is answered how the refund stands, unless the test says more. */
-    @Override
-    public AcceptAnswer accept(RefundOrder order) {
-        return RefundOrders.storedKey(order) == null ? answer("accept", order, AcceptAnswer.class) : recall(order);
-    }
-
-    @Override
-    public void replaceRun() {
-        answer("replaceRun", "", Object.class);
-    }
-
-    private AcceptAnswer recall(RefundOrder order) {
+    Object answer(String step, Object request) {
+        Object answer;
+        boolean isFirst;
         synchronized (this) {
-            if (!answers.containsKey("recall")) {
-                asked.add(new Asked("recall", order));
-                return row;
-            }
+            isFirst = asked(step).isEmpty();
+            asked.add(new Asked(step, request));
+            answer = next(step, request);
+            remember(answer);
         }
-        return answer("recall", order, AcceptAnswer.class);
-    }
-
-    private synchronized void remember(Object answer) {
-        switch (answer) {
-            case AcceptAnswer.Accepted a -> row = new AcceptAnswer.AlreadyAccepted(a.refund());
-            case AcceptAnswer.AlreadyAccepted a -> row = a;
-            case AcceptAnswer.Refused r when r.code().isStored() -> row = r;
-            case WriteAnswer.Applied a -> row = Given.alreadyAccepted(a.status());
-            case CancelAnswer.Cancelled c -> row = Given.alreadyAccepted(c.status());
-            case null, default -> {}
+        if (isFirst && blocked.containsKey(step)) {
+            blocked.get(step).join();
         }
+        return answer;
     }
 
-    @Override
-    public CancelAnswer cancel(RefundOrder stored) {
-        return answer("cancel", stored, CancelAnswer.class);
+    @SuppressWarnings("unchecked") // The test that wrote a function knows what its step is asked.
+    private Object next(String step, Object request) {
+        Object next = answers.getOrDefault(step, new ArrayDeque<>()).poll();
+        return switch (next) {
+            case null -> usual(step, request);
+            case RuntimeException failure -> throw failure;
+            case Error crash -> throw crash;
+            case Function<?, ?> function -> ((Function<Object, ?>) function).apply(request);
+            default -> next;
+        };
     }
 
-    @Override
-    public CallReport send(Fence fence) {
-        return answer("send", fence, CallReport.class);
+    private Object usual(String step, Object request) {
+        return switch (step) {
+            case "accept" -> accept((RefundOrder) request);
+            case "recall" -> row == null ? refused(RefusalCode.NOT_FOUND) : alreadyAccepted(row);
+            case "cancel" -> cancel();
+            case "claim", "gate" -> claim((UUID) request);
+            case "send", "reconcile" -> heard(Verdict.COMPLETE);
+            case "complete" -> applied(succeeded(row.attempt().number()));
+            case "reschedule" -> applied(waiting(Duration.ZERO));
+            case "fail" -> applied(failed(row.attempt().number(), "no_such_debit"));
+            case "manualReview" -> applied(inReview());
+            default -> throw ApplicationFailure.newNonRetryableFailure("no answer for " + step, "Script");
+        };
     }
 
-    @Override
-    public CallReport reconcile(Fence fence) {
-        return answer("reconcile", fence, CallReport.class);
-    }
-
-    @Override
-    public CallReport verify(Verifying claim) {
-        return answer("verify", claim, CallReport.class);
-    }
-
-    @Override
-    public DecideResult decide(DecideRequest request) {
-        return answer("decide", request, DecideResult.class);
-    }
-
-    @Override
-    public WriteAnswer complete(CompleteRequest request) {
-        return answer("complete", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer reschedule(RescheduleRequest request) {
-        return answer("reschedule", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer fail(FailRequest request) {
-        return answer("fail", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer moveToReview(ReviewRequest request) {
-        return answer("moveToReview", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer reopen(Seen seen) {
-        return answer("reopen", seen, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer acknowledge(AcknowledgeRequest request) {
-        return answer("acknowledge", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer markReturned(EndVerifyRequest request) {
-        return answer("markReturned", request, WriteAnswer.class);
-    }
-
-    @Override
-    public WriteAnswer endVerify(EndVerifyRequest request) {
-        return answer("endVerify", request, WriteAnswer.class);
-    }
-
-    @Override
-    public DecideVerifyResult decideVerify(DecideVerifyRequest request) {
-        return answer("decideVerify", request, DecideVerifyResult.class);
-    }
-
-    private <R, T> T answer(String step, R request, Class<T> type) {
-        Object next = next(step, request);
-        if (next instanceof RuntimeException failure) {
-            throw failure;
+    private AcceptAnswer accept(RefundOrder order) {
+        if (RefundOrders.parse(order) instanceof RefundOrders.Refused malformed) {
+            return refused(malformed.code());
         }
-        if (next instanceof Function<?, ?> function) {
-            @SuppressWarnings("unchecked") // The test that wrote the function knows what this step is asked.
-            Function<R, Object> told = (Function<R, Object>) function;
-            next = told.apply(request);
-        }
-        remember(next);
-        // An activity that completes later returns null now.
-        return next == null ? null : type.cast(next);
+        return row == null ? accepted() : alreadyAccepted(row);
     }
 
-    private synchronized Object next(String step, Object request) {
-        asked.add(new Asked(step, request));
-        Deque<Object> left = answers.getOrDefault(step, new ArrayDeque<>());
-        if (left.isEmpty()) {
-            throw ApplicationFailure.newNonRetryableFailure("the script has no answer left for " + step, "Script");
+    private CancelAnswer cancel() {
+        if (row == null) {
+            return new CancelAnswer.NotFound();
         }
-        return left.removeFirst();
+        return row.attempt().number() == 0
+                ? new CancelAnswer.Cancelled(cancelled())
+                : new CancelAnswer.AlreadyBegun(row);
+    }
+
+    private ClaimAnswer claim(UUID id) {
+        if (row == null) {
+            return unclaimed(Result.NOT_FOUND, null);
+        }
+        if (row.dueIn() == null) {
+            return unclaimed(row.hasWork() ? Result.IN_REVIEW : Result.CLOSED, row);
+        }
+        long attempt = row.attempt().number() + 1;
+        return claimed(running(attempt == 1 ? NextAction.SEND : NextAction.RECONCILE, attempt))
+                .apply(id);
+    }
+
+    private void remember(Object answer) {
+        row = switch (answer) {
+            case AcceptAnswer.Accepted a -> a.refund();
+            case AcceptAnswer.Refused r
+            when r.code().isStored() -> failed(0, r.code().word());
+            case ClaimAnswer c -> c.refund();
+            case WriteAnswer w when w.refund() != null -> w.refund();
+            case CancelAnswer.Cancelled c -> c.status();
+            default -> row;
+        };
     }
 }

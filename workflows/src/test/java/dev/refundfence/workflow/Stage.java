@@ -1,83 +1,233 @@
 package dev.refundfence.workflow;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.Acceptance;
+import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.RefundClient;
-import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
-import dev.refundfence.workflow.contract.RefundWorkflow;
+import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowStub;
+import io.temporal.common.WorkflowExecutionHistory;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
-import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
-/** A Temporal server in memory whose time skips, workers that follow a script, and one refund on it. */
+/** One test's refund, on a server and workers that all tests share. Closing it replays the newest run, if that has completed. */
 final class Stage implements AutoCloseable {
+    private static final Duration LONG = Duration.ofSeconds(30);
 
-    final TestWorkflowEnvironment environment;
-    final Script script;
-
-    private Stage(Script script, WorkerFactoryOptions workers) {
-        this.script = script;
-        TestEnvironmentOptions.Builder options = TestEnvironmentOptions.newBuilder()
-                .setWorkerFactoryOptions(workers)
-                .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
-                        .setDataConverter(RefundDataConverter.create())
-                        .build());
-        RefundSearchAttributes.ALL.forEach(key -> options.registerSearchAttribute(key.getName(), key.getValueType()));
-        environment = TestWorkflowEnvironment.newInstance(options.build());
-        follow(script, environment.getWorkerFactory());
-    }
-
-    static Stage with(Script script) {
-        return with(script, WorkerFactoryOptions.getDefaultInstance());
-    }
-
-    static Stage with(Script script, WorkerFactoryOptions workers) {
-        Stage stage = new Stage(script, workers);
-        stage.environment.start();
-        return stage;
-    }
-
-    /** Workers for the workflow, its steps and the ledger's gate. */
-    static void follow(Script script, WorkerFactory workers) {
-        Worker refunds = workers.newWorker(TaskQueues.REFUNDS);
-        refunds.registerWorkflowImplementationTypes(RefundWorkflowImpl.class, PaymentWorkflowImpl.class);
-        refunds.registerActivitiesImplementations(script, script.claims("claim"), script.payments());
-        workers.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations(script.claims("gate"));
-    }
-
-    WorkflowClient client() {
-        return environment.getWorkflowClient();
-    }
-
-    /** Starts the refund of {@code order}, without an update. */
-    WorkflowStub start(RefundOrder order) {
-        RefundOrders.Parsed parsed = (RefundOrders.Parsed) RefundOrders.parse(order);
-        RefundWorkflow refund = client().newWorkflowStub(RefundWorkflow.class, RefundStarts.options(parsed.request()));
-        WorkflowClient.start(refund::run, order);
-        return WorkflowStub.fromTyped(refund);
-    }
-
-    /** Carries {@link Given#ORDER} out. */
-    RefundResult run() {
-        return start(Given.ORDER).getResult(RefundResult.class);
-    }
-
+    final WorkflowClient client;
     /** An order service's own client, with Temporal's default converter. */
-    RefundClient refunds() {
-        return new RefundClient(WorkflowClient.newInstance(environment.getWorkflowServiceStubs()));
+    final RefundClient refunds;
+
+    final String key;
+    final RefundOrder order;
+    private final WorkerFactory workers;
+    private final Script script;
+
+    private Stage(WorkerFactory workers, WorkflowClient client, Script script, String name) {
+        this.workers = workers;
+        this.script = script;
+        this.client = client;
+        refunds = new RefundClient(WorkflowClient.newInstance(
+                client.getWorkflowServiceStubs(),
+                WorkflowClientOptions.newBuilder()
+                        .setNamespace(client.getOptions().getNamespace())
+                        .setIdentity("shop")
+                        .build()));
+        key = UUID.randomUUID() + "-" + name;
+        order = order(1250);
+        ScriptedWorkers.SCRIPTS.put(key, script);
+    }
+
+    /** On temporal-testing's server, whose time skips while a test waits for a result. */
+    static Stage skippingTime(Script script) {
+        return new Stage(InMemory.WORKERS, InMemory.ENVIRONMENT.getWorkflowClient(), script, "order");
+    }
+
+    static Stage real(Script script) {
+        return new Stage(Real.WORKERS, Real.WORKERS.getWorkflowClient(), script, "order");
+    }
+
+    /** Where that step hangs until its time limit, which is cut short. */
+    static Stage hanging(Script script, String step) {
+        return new Stage(
+                InMemory.WORKERS, InMemory.ENVIRONMENT.getWorkflowClient(), script.block(step), "hanging-" + step);
+    }
+
+    static void needsRealServer() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+    }
+
+    static void skip(Duration time) {
+        InMemory.ENVIRONMENT.sleep(time);
+    }
+
+    static void until(BooleanSupplier condition) {
+        long end = System.nanoTime() + LONG.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError("the condition never held");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+        }
+    }
+
+    RefundOrder order(long amountMinor) {
+        return RefundOrder.of("shop", key, "pay-1001", amountMinor, "EUR");
+    }
+
+    RefundRequest parsed() {
+        return ((RefundOrders.Parsed) RefundOrders.parse(order)).request();
+    }
+
+    /** Starts a run with that input, without an update. */
+    WorkflowStub start(Object input) {
+
+        WorkflowStub run = client.newUntypedWorkflowStub("RefundWorkflow", RefundStarts.options(parsed()));
+        run.start(input);
+        return run;
+    }
+
+    /** As the HTTP intake does. */
+    void startEagerly() {
+        RefundStarts.startEagerly(client, parsed());
+    }
+
+    void wake() {
+        RefundStarts.wake(client, parsed());
+    }
+
+    /** Starts a run with the order, and waits for its end. */
+    RefundResult run() {
+        return start(order).getResult(RefundResult.class);
+    }
+
+    WorkflowStub newest() {
+        return client.newUntypedWorkflowStub(WorkflowIds.of(parsed().key()));
+    }
+
+    /** Of the newest run; unlike {@link #await}, starts none. */
+    RefundResult result() {
+        return newest().getResult(RefundResult.class);
+    }
+
+    Acceptance request() {
+        return refunds.request(order);
+    }
+
+    RefundResult await() throws TimeoutException {
+        return refunds.await("shop", key, LONG);
+    }
+
+    RefundView status() {
+        return refunds.status("shop", key);
+    }
+
+    Cancellation cancel() {
+        return refunds.cancel("shop", key);
+    }
+
+    WorkflowExecutionHistory history() {
+        return client.fetchHistory(WorkflowIds.of(parsed().key()));
+    }
+
+    List<HistoryEvent> events(Predicate<HistoryEvent> which) {
+        return history().getEvents().stream().filter(which).toList();
+    }
+
+    void awaitEvent(Predicate<HistoryEvent> which) {
+        until(() -> !events(which).isEmpty());
+    }
+
+    /** Until the run waits for the first time, which is when it writes its memo. */
+    void awaitRest() {
+        awaitEvent(HistoryEvent::hasWorkflowPropertiesModifiedEventAttributes);
+    }
+
+    /** The first workflow task answered the update and ended, with only the update's own step done. */
+    void assertAnsweredBeforeTheClaim() {
+        List<HistoryEvent> firstTask = history().getEvents().stream()
+                .dropWhile(event -> !event.hasWorkflowTaskCompletedEventAttributes())
+                .takeWhile(event -> !event.hasWorkflowTaskScheduledEventAttributes())
+                .toList();
+        assertThat(firstTask).anyMatch(HistoryEvent::hasWorkflowExecutionUpdateCompletedEventAttributes);
+        assertThat(firstTask.stream()
+                        .filter(HistoryEvent::hasMarkerRecordedEventAttributes)
+                        .count())
+                .as("steps that the caller waited for")
+                .isEqualTo(1);
+    }
+
+    String memo(String entry) {
+        return (String) newest().describe().getMemo(entry, String.class);
     }
 
     @Override
     public void close() {
-        environment.close();
+        try {
+            if (script.steps().contains("claim")) {
+                WorkflowExecutionHistory history = history();
+                if (history.getLastEvent().hasWorkflowExecutionCompletedEventAttributes()) {
+                    assertThatCode(() -> workers.getWorker(TaskQueues.REFUNDS).replayWorkflowExecution(history))
+                            .doesNotThrowAnyException();
+                }
+            }
+        } finally {
+            script.releaseAll();
+        }
+    }
+
+    private static final class InMemory {
+        static final TestWorkflowEnvironment ENVIRONMENT = environment();
+        static final WorkerFactory WORKERS = ScriptedWorkers.start(ENVIRONMENT.getWorkerFactory());
+
+        private static TestWorkflowEnvironment environment() {
+            TestEnvironmentOptions.Builder options = TestEnvironmentOptions.newBuilder()
+                    .setWorkflowClientOptions(ScriptedWorkers.CLIENT)
+                    .setWorkerFactoryOptions(WorkerFactoryOptions.newBuilder()
+                            .setWorkerInterceptors(new ShortLimits())
+                            .build());
+            RefundSearchAttributes.ALL.forEach(
+                    key -> options.registerSearchAttribute(key.getName(), key.getValueType()));
+            return TestWorkflowEnvironment.newInstance(options.build());
+        }
+    }
+
+    private static final class Real {
+        static final WorkerFactory WORKERS = ScriptedWorkers.start(WorkerFactory.newInstance(WorkflowClient.newInstance(
+                connect(TemporalServer.shared().address()),
+                ScriptedWorkers.CLIENT.toBuilder()
+                        .setNamespace(TemporalServer.shared().namespace())
+                        .build())));
+    }
+
+    static WorkflowServiceStubs connect(String address) {
+        return WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
     }
 }

@@ -19,11 +19,6 @@ public record Call(String method, String path, @Nullable String key, String body
         return new Call("GET", path, null, "");
     }
 
-    /** A request with a body and no key. */
-    public static Call post(String path, String body) {
-        return new Call("POST", path, null, body);
-    }
-
     /** One part of a path or the value of a parameter, whatever it holds. */
     public static String part(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");

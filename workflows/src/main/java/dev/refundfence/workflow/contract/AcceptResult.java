@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the refusal's code; null unless refused
  * @param message for people; null unless refused or in conflict
  * @param ticket of the question that was answered: Temporal repeats an answer to whoever asks the same; null if that had none
+ * @param refund where it stands; null unless it was accepted, now or before
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AcceptResult(
@@ -19,7 +20,8 @@ public record AcceptResult(
         @Nullable String state,
         @Nullable String code,
         @Nullable String message,
-        @Nullable String ticket) {
+        @Nullable String ticket,
+        @Nullable RefundView refund) {
 
     /** Stored by this request. */
     public static final String ACCEPTED = "accepted";
@@ -35,11 +37,6 @@ public record AcceptResult(
 
     /** The same for whoever asked after the first. */
     AcceptResult again() {
-        return new AcceptResult(ALREADY_ACCEPTED, state, code, message, ticket);
-    }
-
-    /** The same as the answer to the question with that ticket. */
-    public AcceptResult to(@Nullable String ticket) {
-        return new AcceptResult(answer, state, code, message, ticket);
+        return new AcceptResult(ALREADY_ACCEPTED, state, code, message, ticket, refund);
     }
 }

@@ -9,8 +9,5 @@ public final class FailureTypes {
     /** The connection was lost while committing. Asking again with the same claim or fence tells what happened. */
     public static final String COMMIT_UNKNOWN = "CommitUnknown";
 
-    /** The run's row number means another refund, or none, in this database. Never tried again. */
-    public static final String WRONG_DATABASE = "WrongDatabase";
-
     private FailureTypes() {}
 }

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>MySQL answers</b>, not Temporal's memory: also of a refund that closed years ago, and whose runs Temporal has forgotten. Such a
  * question is a short run of its own, so that it needs a worker.
  *
+ * <p><b>While a refund's provider is being called</b>, its run hears nothing: a status, a cancel or a request that arrives then
+ * may wait until the call ends. The request that started the run, and its repeats, do not.
+ *
  * <p>Thread-safe. Works with Temporal's default data converter. Scopes and keys that no refund can have are refused with an
  * {@link IllegalArgumentException}, except in orders: there they are an answer.
  */
@@ -136,12 +139,17 @@ public final class RefundClient {
     public RefundView status(String scope, String operationKey) {
         RefundKey key = key(scope, operationKey);
         RefundView open = runs.openView(key);
-        if (open != null) {
+        if (open != null && !open.state().equals(RefundView.UNACCEPTED)) {
             return open;
         }
-        return isNotFound(runs.recall(key))
+        // From the update's answer: a query after it would wait for the call that the new run goes on to.
+        AcceptResult stored = runs.recall(key);
+        if (stored.refund() != null) {
+            return stored.refund();
+        }
+        return isNotFound(stored)
                 ? new RefundView(RefundResult.NOT_FOUND, null, 0, null, null)
-                : runs.view(key);
+                : new RefundView(String.valueOf(stored.state()), null, 0, stored.code(), null);
     }
 
     /** Takes a refund back, which works as long as nothing of it was ever sent to the provider. */

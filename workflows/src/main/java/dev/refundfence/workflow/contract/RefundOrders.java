@@ -47,7 +47,7 @@ public final class RefundOrders {
         return fault != null ? fault : new Parsed(request(order));
     }
 
-    /** The order that a stored request came from, for whoever starts its workflow again. */
+    /** The order that a request came from. */
     public static RefundOrder of(RefundRequest request) {
         Extras extras = request.extras();
         return new RefundOrder(

@@ -87,24 +87,15 @@ final class RefundRuns {
     /** What the open run knows; null if none is open. */
     @Nullable
     RefundView openView(RefundKey key) {
+        String id = WorkflowIds.of(key);
         try {
-            return view(openOnly, key);
+            return answer(
+                    id,
+                    TimeLimit.of(patience),
+                    () -> openOnly.newUntypedWorkflowStub(id).query("status", RefundView.class));
         } catch (WorkflowNotFoundException | WorkflowQueryConditionallyRejectedException noneIsOpen) {
             return null;
         }
-    }
-
-    /** What the newest run knows, open or not. */
-    RefundView view(RefundKey key) {
-        return view(client, key);
-    }
-
-    private RefundView view(WorkflowClient from, RefundKey key) {
-        String id = WorkflowIds.of(key);
-        return answer(
-                id,
-                TimeLimit.of(patience),
-                () -> from.newUntypedWorkflowStub(id).query("status", RefundView.class));
     }
 
     /** How the open run ends, or one that is started if none is open; null if somebody stopped it. */

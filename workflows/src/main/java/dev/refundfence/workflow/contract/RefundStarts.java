@@ -11,7 +11,6 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** How a refund's workflow is started, whoever starts it: the order service, the intake, the sweep. */
 public final class RefundStarts {
@@ -31,7 +30,11 @@ public final class RefundStarts {
      * that the row in the database says whether the refund was done; a run that starts on a closed one answers from there.
      */
     public static WorkflowOptions options(RefundRequest request) {
-        SearchAttributes attributes = attributes(request.key())
+        return options(request, RefundView.UNACCEPTED);
+    }
+
+    private static WorkflowOptions options(RefundRequest request, String state) {
+        SearchAttributes attributes = attributes(request.key(), state)
                 .set(RefundSearchAttributes.PAYMENT_ID, request.paymentId())
                 .set(RefundSearchAttributes.AMOUNT_MINOR, request.amount().minor())
                 .build();
@@ -40,7 +43,7 @@ public final class RefundStarts {
 
     /** As {@link #options(RefundRequest)}, for {@link RefundOrder#stored}: what was ordered is not known before the database answers. */
     static WorkflowOptions options(RefundKey key, RefundOrder stored) {
-        return options(key, stored, attributes(key).build());
+        return options(key, stored, attributes(key, RefundView.UNACCEPTED).build());
     }
 
     private static WorkflowOptions options(RefundKey key, RefundOrder order, SearchAttributes attributes) {
@@ -51,14 +54,25 @@ public final class RefundStarts {
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
                 .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE)
                 .setStaticSummary(summary)
-                .setMemo(memo(summary, RefundView.UNACCEPTED))
+                .setMemo(memo(summary, attributes.get(RefundSearchAttributes.STATE)))
                 .setTypedSearchAttributes(attributes)
                 .build();
     }
 
     /** Wakes the run that there is, or starts one: the row may have changed or may be due. */
     public static void wake(WorkflowClient client, RefundRequest request) {
-        signal(client, request, RefundWorkflow::wake);
+        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
+        BatchRequest both = client.newSignalWithStartRequest();
+        both.add(refund::run, RefundRuns.stored(request.key()));
+        both.add(refund::wake);
+        var unused = client.signalWithStart(both);
+    }
+
+    /** For a refund whose COMMIT was just confirmed. If {@code client} has a free worker, the first workflow task comes back with the start. */
+    public static void startEagerly(WorkflowClient client, RefundRequest request) {
+        if (!start(client, request, true)) {
+            wake(client, request);
+        }
     }
 
     /**
@@ -76,21 +90,21 @@ public final class RefundStarts {
 
     /** Returns whether the refund had no open run and got one. An open run's history does not grow by this. */
     public static boolean startIfMissing(WorkflowClient client, RefundRequest request) {
-        WorkflowOptions options = WorkflowOptions.newBuilder(options(request))
+        return start(client, request, false);
+    }
+
+    private static boolean start(WorkflowClient client, RefundRequest request, boolean eagerly) {
+        WorkflowOptions options = WorkflowOptions.newBuilder(options(request, RefundView.STORED))
+                .setDisableEagerExecution(!eagerly)
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
                 .build();
         try {
             var unused = WorkflowClient.start(
-                    client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundOrders.of(request));
+                    client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundRuns.stored(request.key()));
             return true;
         } catch (WorkflowExecutionAlreadyStarted runs) {
             return false;
         }
-    }
-
-    /** Tells the run that there is, or one that it starts, that evidence about the refund was stored. */
-    public static void tellEvidence(WorkflowClient client, RefundRequest request) {
-        signal(client, request, RefundWorkflow::evidence);
     }
 
     /** Terminates that run and starts another for its refund. If the second half fails, the sweep starts one where there is work. */
@@ -106,14 +120,6 @@ public final class RefundStarts {
                 WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }
 
-    private static void signal(WorkflowClient client, RefundRequest request, Consumer<RefundWorkflow> signal) {
-        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request));
-        BatchRequest both = client.newSignalWithStartRequest();
-        both.add(refund::run, RefundOrders.of(request));
-        both.add(() -> signal.accept(refund));
-        var unused = client.signalWithStart(both);
-    }
-
     /** The one line that names a refund to people: {@code REFUND 15.00 TWD of pay-1001}. */
     public static String summary(RefundOrder order) {
         return "REFUND " + RefundOrders.words(order);
@@ -124,9 +130,9 @@ public final class RefundStarts {
         return Map.of(MEMO_REFUND, summary, MEMO_NOW, now);
     }
 
-    private static SearchAttributes.Builder attributes(RefundKey key) {
+    private static SearchAttributes.Builder attributes(RefundKey key, String state) {
         return SearchAttributes.newBuilder()
-                .set(RefundSearchAttributes.STATE, RefundView.UNACCEPTED)
+                .set(RefundSearchAttributes.STATE, state)
                 .set(RefundSearchAttributes.SCOPE, key.scope().value());
     }
 }

@@ -22,4 +22,7 @@ public record RefundView(
 
     /** The state word before acceptance answered. */
     public static final String UNACCEPTED = "unaccepted";
+
+    /** The state word of a run that was started for a stored refund and has not come to rest yet. */
+    public static final String STORED = "stored";
 }

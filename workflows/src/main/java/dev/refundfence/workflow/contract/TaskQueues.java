@@ -14,9 +14,4 @@ public final class TaskQueues {
     public static String gate(String provider) {
         return GATE + provider;
     }
-
-    /** Whether {@code queue} is some provider's gate. */
-    public static boolean isGate(String queue) {
-        return queue.startsWith(GATE);
-    }
 }

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Nobody takes the client's questions: no worker runs. Temporal's own client would wait for one for ever. */
 @Tag("service")
+@Timeout(60)
 class PatienceTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);

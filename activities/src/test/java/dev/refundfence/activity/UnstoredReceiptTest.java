@@ -1,0 +1,102 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.refund.NextAction.RECONCILE;
+import static dev.refundfence.refund.NextAction.SEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.DatabaseFailedException;
+import dev.refundfence.store.LossyDataSource;
+import dev.refundfence.store.RefundNews;
+import dev.refundfence.store.StoreFixture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The database goes away while the provider is being called. */
+@Tag("service")
+class UnstoredReceiptTest {
+    static StoreFixture store;
+    private final FakeProvider provider = new FakeProvider();
+    private final LossyDataSource line = new LossyDataSource(store.pool);
+    private final Worker worker = new Worker(line.dataSource(), provider);
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void write_fails_until_the_receipt_is_stored_and_then_judges_it() {
+        Fence fence = sentIntoAnOutage(provider::carryOut);
+        assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
+        line.refuseConnections(0);
+        assertThat(worker.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(worker.call.unstoredReceipts()).isZero();
+    }
+
+    @Test
+    void superseded_write_does_not_roll_the_receipt_back() {
+        Fence old = sentIntoAnOutage(provider::carryOut);
+        Fence newest = store.takenOver(old);
+        line.refuseConnections(0);
+        assertThat(worker.write(old)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(worker.lookUpAndWrite(newest).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void receipt_is_stored_when_the_database_is_back_even_if_another_worker_has_written() throws InterruptedException {
+        Fence fence = sentIntoAnOutage(provider::carryOut);
+        assertThat(new Worker(store.pool, provider).write(fence).refund().nextAction())
+                .isEqualTo(RECONCILE);
+        worker.news.clear();
+        line.refuseConnections(0);
+        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(RefundNews.Observed.class);
+        assertThat(store.rows.unread(fence.jobId())).hasSize(1);
+    }
+
+    @Test
+    void receipt_whose_commit_is_uncertain_is_stored_again_and_is_there_once() {
+        Fence fence = store.held();
+        provider.answersNext(order -> {
+            line.loseNextAnswerTo("commit");
+            return provider.carryOut(order);
+        });
+        assertThat(worker.sendAndWrite(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
+    }
+
+    @Test
+    void not_sent_is_kept_too_so_that_no_look_up_is_needed() {
+        Fence fence = sentIntoAnOutage(order -> FakeProvider.silence(new NotSent("connection_refused")));
+        line.refuseConnections(0);
+        assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);
+    }
+
+    private Fence sentIntoAnOutage(Function<CallOrder, ProviderReply> answer) {
+        Fence fence = store.held();
+        provider.answersNext(order -> {
+            line.refuseConnections(Integer.MAX_VALUE);
+            return answer.apply(order);
+        });
+        worker.send(fence);
+        assertThat(worker.call.unstoredReceipts()).isEqualTo(1);
+        assertThat(store.rows.attempt(fence).getHeard()).isNull();
+        return fence;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.refundfence.model;
+
+import dev.refundfence.refund.RefundState;
+
+/** What evidence does to the refund in the transaction that stores it, and after every write: {@code store.Evidence}. */
+record EvidenceRule(Setting setting) {
+    static final int HINTS = Event.SUCCESS_HINT.bit() | Event.FAILURE_HINT.bit();
+
+    void arrived(World world, int bit) {
+        Job job = world.job;
+        if ((bit & whatMatters(world)) == 0) {
+            return;
+        }
+        world.unread |= bit;
+        if (job.state == RefundState.MANUAL_REVIEW && setting.keeps(Guard.EVIDENCE_REOPENS_REVIEW)) {
+            job.state = RefundState.READY;
+        }
+        if (job.claimId == 0 && job.state != RefundState.MANUAL_REVIEW) {
+            makeDue(world);
+        }
+    }
+
+    /** After a write: {@code left} is unread as far as it still matters, and all else is read. */
+    void leaveUnread(World world, int left) {
+        world.unread = left & whatMatters(world);
+        if (world.unread != 0) {
+            makeDue(world);
+        }
+    }
+
+    static boolean hasUnreadProof(World world) {
+        Evidence unread = Evidence.of(world, world.unread);
+        return !world.job.state.isClosed() && (unread.succeeded() || unread.failed());
+    }
+
+    /** Whether a booked success has bounced, a hint says so, and nobody will read it. */
+    static boolean isBounceForgotten(World world) {
+        return world.job.state == RefundState.SUCCEEDED
+                && world.provider.refund == Provider.Refund.RETURNED
+                && Evidence.read(world).has(Event.FAILURE_HINT);
+    }
+
+    private void makeDue(World world) {
+        Job job = world.job;
+        boolean waits = job.notBefore && !hasUnreadProof(world) && setting.keeps(Guard.NOT_BEFORE);
+        job.due = waits && job.due != Due.NOW ? Due.AFTER_RETRY_AFTER : Due.NOW;
+        if (!job.state.isClosed() || setting.keeps(Guard.CLOSED_IS_LOOKED_UP)) {
+            job.next = Kind.RECONCILE;
+        }
+    }
+
+    /** All that bears on the outcome of an open refund, or contradicts how it is closed. Events name the provider's first refund. */
+    private int whatMatters(World world) {
+        int successes =
+                Evidence.replies(world, Answer.SUCCEEDED) | Event.SUCCESS_PROOF.bit() | Event.SUCCESS_HINT.bit();
+        int failures = Evidence.replies(world, Answer.FAILED) | Event.FAILURE_PROOF.bit() | Event.FAILURE_HINT.bit();
+        if (!setting.keeps(Guard.DECLINED_IS_NOT_FAILED)) {
+            failures |= Evidence.replies(world, Answer.DECLINED);
+        }
+        int anew = Evidence.replies(world, Answer.SUCCEEDED_ANEW);
+        return switch (world.job.state) {
+            case READY, RUNNING, MANUAL_REVIEW -> ~Evidence.replies(world, Answer.NOT_FOUND);
+            case SUCCEEDED -> world.job.bookedAnew ? successes : (failures | anew);
+            case FAILED -> successes | anew;
+            case RETURNED, CANCELLED -> 0;
+        };
+    }
+}

@@ -1,0 +1,25 @@
+package dev.refundfence.store;
+
+import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.WriteAnswer;
+import java.util.Locale;
+
+/** Names any answer of the store by one word, such as {@code already_applied}. */
+final class AnswerWord {
+    private AnswerWord() {}
+
+    static String of(Object answer) {
+        return switch (answer) {
+            case ClaimAnswer claim -> claim.result().word();
+            case WriteAnswer write -> write.result().word();
+            case BeginAnswer.Refused refused -> refused.reason().word();
+            case Calls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
+            default ->
+                answer.getClass()
+                        .getSimpleName()
+                        .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+                        .toLowerCase(Locale.ROOT);
+        };
+    }
+}

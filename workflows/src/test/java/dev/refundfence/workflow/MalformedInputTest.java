@@ -1,0 +1,72 @@
+package dev.refundfence.workflow;
+
+import static dev.refundfence.workflow.Given.inReview;
+import static dev.refundfence.workflow.Given.waiting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.workflow.contract.AcceptResult;
+import dev.refundfence.workflow.contract.CancelResult;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundResult;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowUpdateException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What goes around {@link RefundClient} ends in an answer. A workflow task that failed over it would block the refund of that id. */
+@Tag("service")
+@Timeout(60)
+class MalformedInputTest {
+
+    private final Script script = new Script();
+
+    @AutoClose
+    private final Stage stage = Stage.real(script);
+
+    static Stream<Object> orders() {
+        return Stream.of(
+                null,
+                "text",
+                List.of(1),
+                Map.of(),
+                Map.of("amountMinor", "all of it"),
+                Map.of("scope", "shop", "operationKey", "k", "paymentId", "p", "amountMinor", 12.5, "currency", "EUR"),
+                RefundOrder.stored("Shop", "a/b"),
+                RefundOrder.of("shop", "k", null, Long.MIN_VALUE, "XXX"),
+                RefundOrder.of("shop", "k", "\u20ac\n".repeat(5_000), 1, "?"));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("orders")
+    void a_run_that_is_started_with_it_ends_as_refused(Object order) {
+        assertThat(stage.start(order).getResult(RefundResult.class).state()).isEqualTo("refused");
+    }
+
+    @Test
+    void a_run_that_is_sent_it_refuses_it_and_goes_on() {
+        script.stored(inReview());
+        WorkflowStub run = stage.start(stage.order);
+
+        orders().forEach(order -> assertThat(
+                        run.update("accept", AcceptResult.class, order, null).answer())
+                .isEqualTo("refused"));
+        assertThat(run.update("accept", AcceptResult.class).answer()).isEqualTo("refused");
+        assertThatThrownBy(() -> run.update("cancel", CancelResult.class, Map.of()))
+                .isInstanceOf(WorkflowUpdateException.class);
+        assertThatThrownBy(() -> run.update("complete", Object.class)).isInstanceOf(WorkflowUpdateException.class);
+        run.signal("complete", "re_9");
+        script.stored(waiting(Duration.ZERO));
+        run.signal("wake", Map.of("state", "failed"));
+
+        assertThat(stage.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.workflow.contract.GateActivity;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.RefundDataConverter;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityExecutionContext;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The real workflows over scripted activities. Tests share them: each refund's key finds its own script. */
+final class ScriptedWorkers {
+    static final Map<String, Script> SCRIPTS = new ConcurrentHashMap<>();
+    static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
+            .setIdentity("recorder")
+            .setDataConverter(RefundDataConverter.create())
+            .build();
+
+    private ScriptedWorkers() {}
+
+    static WorkerFactory start(WorkerFactory workers) {
+        Worker refunds = workers.newWorker(TaskQueues.REFUNDS);
+        refunds.registerWorkflowImplementationTypes(RefundWorkflowImpl.class, PaymentWorkflowImpl.class);
+        refunds.registerActivitiesImplementations((DynamicActivity) ScriptedWorkers::execute);
+        workers.newWorker(TaskQueues.gate("ledger")).registerActivitiesImplementations((GateActivity)
+                (key, id) -> (ClaimAnswer) script().answer("gate", id));
+        workers.start();
+        return workers;
+    }
+
+    private static Object execute(EncodedValues arguments) {
+        ActivityExecutionContext context = Activity.getExecutionContext();
+        String step = context.getInfo().getActivityType();
+        return switch (step) {
+            case "accept" -> {
+                RefundOrder order = arguments.get(0, RefundOrder.class);
+                yield script().answer(RefundOrders.storedKey(order) == null ? step : "recall", order);
+            }
+            case "replaceRun" -> {
+                RefundStarts.replaceCancelled(
+                        context.getWorkflowClient(),
+                        context.getInfo().getWorkflowId(),
+                        context.getInfo().getWorkflowRunId());
+                yield null;
+            }
+            case "cancel" -> script().answer(step, arguments.get(0, RefundOrder.class));
+            case "register" -> script().answer(step, arguments.get(0, PaymentOrder.class));
+            case "claim" -> script().answer(step, arguments.get(1, UUID.class));
+            default -> script().answer(step, arguments.get(0, Fence.class));
+        };
+    }
+
+    private static Script script() {
+        return SCRIPTS.get(
+                Activity.getExecutionContext().getInfo().getWorkflowId().split("/", -1)[2]);
+    }
+}

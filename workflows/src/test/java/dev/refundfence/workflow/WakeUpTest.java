@@ -1,0 +1,111 @@
+package dev.refundfence.workflow;
+
+import static dev.refundfence.workflow.Given.DAY;
+import static dev.refundfence.workflow.Given.conflict;
+import static dev.refundfence.workflow.Given.due;
+import static dev.refundfence.workflow.Given.heard;
+import static dev.refundfence.workflow.Given.refused;
+import static dev.refundfence.workflow.Given.returned;
+import static dev.refundfence.workflow.Given.succeeded;
+import static dev.refundfence.workflow.Given.unclaimed;
+import static dev.refundfence.workflow.Given.waiting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.Acceptance;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whenever a wake-up call arrives, a claim follows it. */
+@Tag("service")
+@Timeout(60)
+class WakeUpTest {
+
+    private final Script script = new Script();
+
+    @AutoClose
+    private final Stage stage = Stage.real(script);
+
+    @Test
+    void it_ends_a_wait() {
+        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)));
+        stage.startEagerly();
+        stage.awaitRest();
+
+        stage.wake();
+
+        assertThat(stage.result().state()).isEqualTo("succeeded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void it_is_kept_while_a_claim_returns_an_older_row(boolean closed) {
+        script.stored(due())
+                .on("claim", closed ? unclaimed(Result.CLOSED, succeeded(1)) : unclaimed(Result.NOT_DUE, waiting(DAY)))
+                .block("claim");
+        // After an update the claim is an ordinary activity, so the run hears the signal before the claim's answer.
+        stage.request();
+
+        changeAndWakeDuring("claim");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPLETE, complete", "MANUAL_REVIEW, manualReview"})
+    void it_is_kept_during_the_last_write_before_the_end_or_a_wait(Verdict verdict, String write) {
+        script.stored(due()).on("send", heard(verdict)).block(write);
+        stage.startEagerly();
+
+        changeAndWakeDuring(write);
+    }
+
+    @Test
+    void it_starts_a_run_after_the_last_one_has_ended() {
+        stage.run();
+        script.stored(returned(2));
+
+        stage.wake();
+
+        assertThat(stage.result().state()).isEqualTo("returned");
+    }
+
+    @Test
+    void an_eager_start_that_meets_the_run_of_a_refused_order_has_it_carry_the_refund_out() {
+        script.on("accept", refused(RefusalCode.AMOUNT_INVALID), conflict()).block("accept");
+        stage.start(stage.order(0));
+        script.awaitStep("accept");
+
+        script.stored(due());
+        stage.startEagerly();
+        script.release("accept");
+
+        assertThat(stage.result().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void an_order_that_is_stored_while_the_run_finds_no_refund_is_carried_out() {
+        script.on("cancel", new CancelAnswer.SignatureInvalid()).block("claim");
+        stage.cancel();
+        script.awaitStep("claim");
+
+        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
+        script.release("claim");
+
+        assertThat(stage.result().state()).isEqualTo("succeeded");
+    }
+
+    private void changeAndWakeDuring(String step) {
+        script.awaitStep(step);
+        script.stored(returned(2));
+        stage.wake();
+        script.release(step);
+        assertThat(stage.result().state()).isEqualTo("returned");
+    }
+}
