@@ -39,7 +39,7 @@ public final class BenchCommand implements Callable<Integer> {
     Set<Leg> skip = EnumSet.noneOf(Leg.class);
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For all contenders together.")
-    int warmUp = 70;
+    int warmUp = 90;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
     int rounds = 3;

@@ -21,9 +21,15 @@ final class Contender {
 
     private static final Duration STOP = Duration.ofSeconds(30);
 
-    // The last keeps compiler threads from ending, and taking their processor time with them.
     private static final List<String> JVM = List.of(
-            "--enable-native-access=ALL-UNNAMED", "-Xms512m", "-Xmx512m", "-XX:-UseDynamicNumberOfCompilerThreads");
+            "--enable-native-access=ALL-UNNAMED",
+            "-Xms512m",
+            "-Xmx512m",
+            // The optimising compiler would not finish within the run, which would then measure compiling.
+            "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=240m",
+            // Else compiler threads end, and take their processor time with them.
+            "-XX:-UseDynamicNumberOfCompilerThreads");
 
     final Design design;
     final Optional<Temporal> temporal;

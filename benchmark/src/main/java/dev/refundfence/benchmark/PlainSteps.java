@@ -26,6 +26,9 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         pool.setAutoCommit(false);
         pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         pool.addDataSourceProperty("readOnlyPropagatesToServer", "false");
+        pool.addDataSourceProperty("useServerPrepStmts", "true");
+        pool.addDataSourceProperty("cachePrepStmts", "true");
+        pool.addDataSourceProperty("openTelemetry", "DISABLED");
         commit("""
                 CREATE TABLE IF NOT EXISTS payments (
                     payment_id VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
