@@ -59,7 +59,7 @@ class RowWritersTest {
             for (Path module : Stream.concat(Stream.of(HOME), modules).toList()) {
                 Path sources = module.resolve("src/main/java");
                 // The benchmark's other contenders have tables of their own.
-if (Files.isDirectory(sources) && !module.endsWith("benchmark")) {
+                if (Files.isDirectory(sources) && !module.endsWith("benchmark")) {
                     try (Stream<Path> all = Files.walk(sources)) {
                         all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
                     }
