@@ -6,15 +6,15 @@ import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Calls;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.Lanes;
-import dev.refundfence.store.Registrations;
-import dev.refundfence.store.Switches;
-import dev.refundfence.store.Transactions;
-import dev.refundfence.store.Writes;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
@@ -29,13 +29,13 @@ import org.springframework.context.annotation.Configuration;
 class ActivityConfiguration {
 
     @Bean
-    ProviderCall providerCall(Calls calls, Providers providers, Switches switches) {
+    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls switches) {
         return new ProviderCall(calls, providers, switches, System::nanoTime);
     }
 
     @Bean
-    Lanes lanes(Transactions transactions, Claims claims, Budgets budgets) {
-        return new Lanes(transactions, claims, budgets.configured());
+    RateLimitedClaims lanes(Transactions transactions, Claims claims, RateLimits budgets) {
+        return new RateLimitedClaims(transactions, claims, budgets.configured());
     }
 
     @Bean
@@ -49,12 +49,13 @@ class ActivityConfiguration {
     }
 
     @Bean
-    OrderSteps orderSteps(Acceptances acceptances, Cancels cancels, OrderVerifier verifier) {
+    OrderSteps orderSteps(RefundIntake acceptances, Cancellations cancels, OrderVerifier verifier) {
         return new OrderSteps(verifier, acceptances, cancels);
     }
 
     @Bean
-    RefundActivities refundActivities(OrderSteps orders, Lanes lanes, ProviderCall providerCall, Writes writes) {
+    RefundActivities refundActivities(
+            OrderSteps orders, RateLimitedClaims lanes, ProviderCall providerCall, FencedWrites writes) {
         return new RefundActivitiesImpl(orders, lanes, providerCall, writes);
     }
 

@@ -3,12 +3,12 @@ package dev.refundfence.app;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.Books;
-import dev.refundfence.store.DatabaseChecks;
-import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.Schema;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.DatabaseChecks;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.BookAudit;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -80,10 +80,10 @@ public final class DatabaseStart {
      *
      * @throws StartRefusedException if the database cannot be read
      */
-    public static <T> T readBooks(DatabaseLogin login, Function<Books, T> reading) {
+    public static <T> T readBooks(DatabaseLogin login, Function<BookAudit, T> reading) {
         requireUrl(login.url());
         try (HikariDataSource pool = Databases.forReports(login)) {
-            return reading.apply(new Books(new Transactions(pool)));
+            return reading.apply(new BookAudit(new Transactions(pool)));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }

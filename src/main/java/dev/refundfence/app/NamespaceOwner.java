@@ -1,8 +1,8 @@
 package dev.refundfence.app;
 
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.ServerIdentity.DatabaseName;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.operations.ServerIdentity.DatabaseName;
 import io.grpc.Status;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.schedules.Schedule;

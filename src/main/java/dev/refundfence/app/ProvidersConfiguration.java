@@ -1,10 +1,10 @@
 package dev.refundfence.app;
 
-import dev.refundfence.app.webhook.Door;
-import dev.refundfence.app.webhook.Doors;
+import dev.refundfence.app.webhook.WebhookEndpoint;
+import dev.refundfence.app.webhook.WebhookEndpoints;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.Events.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.Teller;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
@@ -26,16 +26,16 @@ class ProvidersConfiguration {
     }
 
     @Bean
-    Doors doors(RefundsProperties properties, Providers providers) {
-        Map<String, Door> doors = new LinkedHashMap<>();
+    WebhookEndpoints doors(RefundsProperties properties, Providers providers) {
+        Map<String, WebhookEndpoint> doors = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 boolean isProof = providers.get(name).contract().terms().webhookIsProof();
                 Teller teller = new Teller(name, provider.account(), isProof);
-                doors.put(name, new Door(teller, adapter(provider).webhooks(provider.webhookSecrets())));
+                doors.put(name, new WebhookEndpoint(teller, adapter(provider).webhooks(provider.webhookSecrets())));
             }
         });
-        return new Doors(doors);
+        return new WebhookEndpoints(doors);
     }
 
     private static Adapter adapter(RefundsProperties.Provider provider) {

@@ -1,10 +1,10 @@
 package dev.refundfence.app;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.http.Callers;
-import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
-        transactions.beginRequest(Callers.isRead(request) ? reads : writes);
+        transactions.beginRequest(RequestAuthenticator.isRead(request) ? reads : writes);
         return true;
     }
 

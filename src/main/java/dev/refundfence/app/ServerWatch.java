@@ -1,8 +1,8 @@
 package dev.refundfence.app;
 
-import dev.refundfence.store.CommitUnknownException;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.ServerIdentity;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.operations.ServerIdentity;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

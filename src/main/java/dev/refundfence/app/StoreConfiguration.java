@@ -4,26 +4,26 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Calls;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.DailyLimits;
-import dev.refundfence.store.Events;
-import dev.refundfence.store.Outbox;
-import dev.refundfence.store.Payments;
-import dev.refundfence.store.RefundListener;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.Registrations;
-import dev.refundfence.store.Resolutions;
-import dev.refundfence.store.Reviews;
-import dev.refundfence.store.SeenNonces;
-import dev.refundfence.store.ServerIdentity;
-import dev.refundfence.store.Sweeps;
-import dev.refundfence.store.Switches;
-import dev.refundfence.store.Transactions;
-import dev.refundfence.store.UndeliveredEvents;
-import dev.refundfence.store.Writes;
+import dev.refundfence.store.database.MetricListener;
+import dev.refundfence.store.database.SeenNonces;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
 import dev.refundfence.workflow.contract.CallLimits;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +48,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    Transactions transactions(DataSource dataSource, RefundListener listener) {
+    Transactions transactions(DataSource dataSource, MetricListener listener) {
         return new Transactions(dataSource, listener);
     }
 
@@ -58,7 +58,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    Acceptances acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
+    RefundIntake acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
             limits.put(scope, client.limits());
@@ -67,12 +67,12 @@ class StoreConfiguration {
                 LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
             }
         });
-        return new Acceptances(transactions, contracts(providers), new DailyLimits(limits));
+        return new RefundIntake(transactions, contracts(providers), new DailyLimits(limits));
     }
 
     @Bean
-    Refunds refunds(Transactions transactions) {
-        return new Refunds(transactions);
+    RefundQueries refunds(Transactions transactions) {
+        return new RefundQueries(transactions);
     }
 
     @Bean
@@ -89,8 +89,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Cancels cancels(Transactions transactions) {
-        return new Cancels(transactions);
+    Cancellations cancels(Transactions transactions) {
+        return new Cancellations(transactions);
     }
 
     @Bean
@@ -100,18 +100,18 @@ class StoreConfiguration {
     }
 
     @Bean
-    Calls calls(Transactions transactions, Providers providers) {
-        return new Calls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
+    FencedCalls calls(Transactions transactions, Providers providers) {
+        return new FencedCalls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
     }
 
     @Bean
-    Events events(Transactions transactions) {
-        return new Events(transactions);
+    EvidenceInbox events(Transactions transactions) {
+        return new EvidenceInbox(transactions);
     }
 
     @Bean
-    Writes writes(Transactions transactions, Providers providers) {
-        return new Writes(transactions, WorkerName.ofThisProcess(), contracts(providers));
+    FencedWrites writes(Transactions transactions, Providers providers) {
+        return new FencedWrites(transactions, WorkerName.ofThisProcess(), contracts(providers));
     }
 
     @Bean
@@ -140,8 +140,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Switches switches(Transactions transactions) {
-        return new Switches(transactions);
+    ProviderControls switches(Transactions transactions) {
+        return new ProviderControls(transactions);
     }
 
     @Bean
@@ -150,8 +150,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Sweeps sweeps(Transactions transactions, Providers providers) {
-        return new Sweeps(transactions, accounts(providers));
+    OverdueRefunds sweeps(Transactions transactions, Providers providers) {
+        return new OverdueRefunds(transactions, accounts(providers));
     }
 
     private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {

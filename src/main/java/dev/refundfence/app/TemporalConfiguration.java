@@ -4,11 +4,11 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.Lanes;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.ServerIdentity;
-import dev.refundfence.store.Switches;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.review.RefundQueries;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
@@ -48,15 +48,16 @@ class TemporalConfiguration {
 
     /** For all who change a refund beside its workflow. */
     @Bean(destroyMethod = "close")
-    Waking waking(WorkflowClient client, Refunds refunds) {
-        return new Waking(
+    WorkflowWaker waking(WorkflowClient client, RefundQueries refunds) {
+        return new WorkflowWaker(
                 refund -> RefundStarts.startEagerly(client, refund),
                 refund -> RefundStarts.wake(client, refund),
                 refunds);
     }
 
     @Bean
-    Budgets budgets(Providers providers, RefundsProperties properties, Switches switches, GateQueues queues) {
+    RateLimits budgets(
+            Providers providers, RefundsProperties properties, ProviderControls switches, GateQueues queues) {
         Map<String, Double> rates = new TreeMap<>();
         for (String provider : providers.names()) {
             RefundsProperties.Provider settings = properties.providers().get(provider);
@@ -67,7 +68,7 @@ class TemporalConfiguration {
                             ? configured
                             : providers.get(provider).contract().wire().callsPerSecond());
         }
-        return new Budgets(rates, switches, queues::hold);
+        return new RateLimits(rates, switches, queues::hold);
     }
 
     /** After the gates, whose check has the better message for a server that is away; before anything polls or serves. */
@@ -86,7 +87,7 @@ class TemporalConfiguration {
     }
 
     @Bean
-    GateWorkers gateWorkers(WorkflowClient client, Budgets budgets, Lanes lanes, TemporalCheck check) {
+    GateWorkers gateWorkers(WorkflowClient client, RateLimits budgets, RateLimitedClaims lanes, TemporalCheck check) {
         boolean serverHoldsRates = check.refuseIfUnfit();
         WorkerFactory factory = WorkerFactory.newInstance(client);
         budgets.now().forEach((provider, rate) -> {
@@ -97,7 +98,7 @@ class TemporalConfiguration {
     }
 
     /** One a provider, in a factory of their own, so that they can be stopped before the others. */
-    record GateWorkers(WorkerFactory factory, Lanes lanes) {}
+    record GateWorkers(WorkerFactory factory, RateLimitedClaims lanes) {}
 
     private static WorkerOptions gateOptions(double callsPerSecond, boolean serverHoldsRates) {
         WorkerOptions.Builder options = WorkerOptions.newBuilder()
@@ -114,7 +115,7 @@ class TemporalConfiguration {
     record Slots(int count) {}
 
     @Bean
-    Slots slots(Providers providers, Budgets budgets) {
+    Slots slots(Providers providers, RateLimits budgets) {
         return new Slots(DATABASE_STEPS
                 + budgets.now().entrySet().stream()
                         .mapToInt(budget ->

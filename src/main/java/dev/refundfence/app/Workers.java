@@ -1,9 +1,9 @@
 package dev.refundfence.app;
 
 import dev.refundfence.activity.ProviderCall;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.Lanes;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.RateLimitedClaims;
 import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ class Workers implements SmartLifecycle {
 
     private final WorkerFactory factory;
     private final WorkerFactory gates;
-    private final Lanes lanes;
+    private final RateLimitedClaims lanes;
     private final Claims claims;
     private final ProviderCall calls;
 

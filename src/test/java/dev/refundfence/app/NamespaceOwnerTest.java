@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.ServerIdentity.DatabaseName;
+import dev.refundfence.store.operations.ServerIdentity.DatabaseName;
 import io.temporal.client.schedules.ScheduleClient;
 import io.temporal.client.schedules.ScheduleHandle;
 import io.temporal.serviceclient.WorkflowServiceStubs;

@@ -2,8 +2,8 @@ package dev.refundfence.app;
 
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.Schema;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Schema;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 

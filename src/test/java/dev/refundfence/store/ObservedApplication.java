@@ -1,6 +1,7 @@
 package dev.refundfence.store;
 
 import dev.refundfence.app.cli.Main;
+import dev.refundfence.store.database.PausePoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -5,15 +5,15 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Cancels;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps that act in a caller's name. Without its signature they change nothing. Thread-safe. */
-public record OrderSteps(OrderVerifier verifier, Acceptances acceptances, Cancels cancels) {
+public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cancellations cancels) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 

@@ -7,18 +7,18 @@ import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt;
-import dev.refundfence.store.Calls;
-import dev.refundfence.store.CommitUnknownException;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.PausePoint;
-import dev.refundfence.store.Switches;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,14 +36,14 @@ public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
-    private final Calls calls;
+    private final FencedCalls calls;
     private final Providers providers;
-    private final Switches switches;
+    private final ProviderControls switches;
     private final LongSupplier nanoClock;
     private final Map<Fence, Runnable> unstored = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
-    public ProviderCall(Calls calls, Providers providers, Switches switches, LongSupplier nanoClock) {
+    public ProviderCall(FencedCalls calls, Providers providers, ProviderControls switches, LongSupplier nanoClock) {
         this.calls = calls;
         this.providers = providers;
         this.switches = switches;
@@ -63,7 +63,7 @@ public final class ProviderCall {
                 LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), reply.outcome());
                 unstored.put(
                         fence,
-                        () -> store(order, new Receipt(order.key(), fence, kind, reply.outcome(), reply.heard())));
+                        () -> store(order, new CallResult(order.key(), fence, kind, reply.outcome(), reply.heard())));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-receipt").start(() -> keepTrying(fence));
                 }
@@ -122,9 +122,9 @@ public final class ProviderCall {
                 .orElseGet(() -> new ProviderReply(new Unknown("nothing_to_look_up_by"), null));
     }
 
-    private void store(CallOrder order, Receipt receipt) {
+    private void store(CallOrder order, CallResult receipt) {
         String provider = order.provider();
-        if (calls.store(receipt) == Calls.Stored.NO_REFUND) {
+        if (calls.store(receipt) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, receipt);
         }
         // Else a whole backlog would be refused until its time is over, and end in review.

@@ -7,12 +7,12 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Words;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.Lanes;
-import dev.refundfence.store.Writes;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -27,11 +27,11 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     private final OrderSteps orders;
     private final ProviderCall call;
-    private final Lanes lanes;
-    private final Writes writes;
+    private final RateLimitedClaims lanes;
+    private final FencedWrites writes;
 
     /** Hands each step to one of these. */
-    public RefundActivitiesImpl(OrderSteps orders, Lanes lanes, ProviderCall call, Writes writes) {
+    public RefundActivitiesImpl(OrderSteps orders, RateLimitedClaims lanes, ProviderCall call, FencedWrites writes) {
         this.orders = orders;
         this.call = call;
         this.lanes = lanes;
@@ -93,7 +93,7 @@ public final class RefundActivitiesImpl implements RefundActivities {
     }
 
     /** The activity of that provider's gate queue. */
-    public static GateActivity gate(Lanes lanes, String provider) {
+    public static GateActivity gate(RateLimitedClaims lanes, String provider) {
         return (key, claimId) -> Steps.run("claim", () -> lanes.claimAtGate(provider, key, claimId));
     }
 
@@ -107,7 +107,7 @@ public final class RefundActivitiesImpl implements RefundActivities {
             }
             // The common case needs no look at the database.
             boolean paid = kind == NextAction.SEND && heard instanceof ProviderOutcome.Succeeded;
-            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), Words.outcome(heard));
+            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.outcome(heard));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.Receipt.Heard;
 import org.jspecify.annotations.Nullable;
 
 /**

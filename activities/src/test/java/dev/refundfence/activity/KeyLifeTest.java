@@ -4,11 +4,11 @@ import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ReviewReason;

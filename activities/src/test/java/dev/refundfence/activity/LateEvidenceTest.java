@@ -4,6 +4,7 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -11,7 +12,6 @@ import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
 import org.junit.jupiter.api.AfterAll;

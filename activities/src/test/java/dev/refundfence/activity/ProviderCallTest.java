@@ -13,15 +13,15 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.store.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
-import dev.refundfence.store.Orphan;
-import dev.refundfence.store.PausePoint;
 import dev.refundfence.store.Paused;
-import dev.refundfence.store.RefundNews;
-import dev.refundfence.store.Reviews;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.Switches;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.inbox.Orphan;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -73,8 +73,8 @@ class ProviderCallTest {
         provider.losesNextReply();
         worker.send(fence);
         worker.send(fence);
-        assertThat(worker.news.stream().filter(RefundNews.Called.class::isInstance))
-                .containsExactly(new RefundNews.Called(
+        assertThat(worker.news.stream().filter(MetricEvent.Called.class::isInstance))
+                .containsExactly(new MetricEvent.Called(
                         StoreFixture.LEDGER, NextAction.SEND, new Unknown("cut_after_succeeded")));
     }
 
@@ -241,7 +241,7 @@ class ProviderCallTest {
 
     @Test
     void refused_credentials_pause_the_providers_sends_and_nothing_else_does() {
-        Switches switches = new Switches(store.transactions);
+        ProviderControls switches = new ProviderControls(store.transactions);
         provider.answersNext(order -> FakeProvider.silence(new NotSent("rate_limited")));
         worker.send(store.held());
         assertThat(switches.of(StoreFixture.LEDGER).sendsPaused()).isFalse();

@@ -18,12 +18,12 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.Books;
-import dev.refundfence.store.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
-import dev.refundfence.store.PausePoint;
 import dev.refundfence.store.Paused;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.operations.BookAudit;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -72,7 +72,7 @@ class SeedScenarioTest {
         assertThat(store.rows.count(PAYMENT_REFUNDS, fence.jobId())).isEqualTo(1);
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
         assertThat(store.rows.observations(fence.jobId())).containsExactly(heard);
     }
 

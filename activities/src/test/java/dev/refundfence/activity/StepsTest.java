@@ -4,14 +4,14 @@ import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.refundfence.observation.OutcomeColumns;
 import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.workflow.contract.FailureTypes;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
@@ -96,7 +96,8 @@ class StepsTest {
     void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
         PROVIDER.answersNext(order -> new ProviderReply(
-                OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words"), new Receipt.Heard("200", null, "{}")));
+                OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words"),
+                new CallResult.Heard("200", null, "{}")));
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         store.takenOver(fence);

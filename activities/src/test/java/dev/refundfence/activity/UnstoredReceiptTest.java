@@ -11,10 +11,10 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.DatabaseFailedException;
 import dev.refundfence.store.LossyDataSource;
-import dev.refundfence.store.RefundNews;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.MetricEvent;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -66,7 +66,7 @@ class UnstoredReceiptTest {
                 .isEqualTo(RECONCILE);
         worker.news.clear();
         line.refuseConnections(0);
-        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(RefundNews.Observed.class);
+        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(MetricEvent.Observed.class);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
     }
 

@@ -6,16 +6,16 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Calls;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.Lanes;
-import dev.refundfence.store.RefundNews;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.Switches;
-import dev.refundfence.store.Transactions;
-import dev.refundfence.store.Writes;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -26,7 +26,7 @@ import javax.sql.DataSource;
 
 /** One worker: the real steps of a refund over its own line to the database, and its own clock, which stands still unless it is moved. */
 final class Worker {
-    final BlockingQueue<RefundNews> news = new LinkedBlockingQueue<>();
+    final BlockingQueue<MetricEvent> news = new LinkedBlockingQueue<>();
     final ProviderCall call;
     final RefundActivitiesImpl activities;
     private final AtomicLong nanos = new AtomicLong();
@@ -34,16 +34,17 @@ final class Worker {
 
     Worker(DataSource database, FakeProvider provider) {
         Transactions transactions = new Transactions(database, news::add);
-        Calls calls = new Calls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        FencedCalls calls =
+                new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
-        Lanes lanes = new Lanes(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
-        call = new ProviderCall(calls, provider.alone(), new Switches(transactions), nanos::get);
+        RateLimitedClaims lanes = new RateLimitedClaims(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
+        call = new ProviderCall(calls, provider.alone(), new ProviderControls(transactions), nanos::get);
         OrderSteps orders = new OrderSteps(
                 new OrderVerifier(Map.of(), true),
-                new Acceptances(transactions, StoreFixture::contract),
-                new Cancels(transactions));
+                new RefundIntake(transactions, StoreFixture::contract),
+                new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
-                orders, lanes, call, new Writes(transactions, "worker-1", StoreFixture::contract));
+                orders, lanes, call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
     }
 
     /** Without a budget. */

@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Resolution;
 
 /**
  * Carries out an operation in whatever state, as the database would meet it: again, late, under a fence that was never given, at the

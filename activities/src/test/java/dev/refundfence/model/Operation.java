@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Resolution;
 
 /**
  * What somebody asks of the database: one transaction, with all that it was told beforehand. Claims are numbers that stand for random

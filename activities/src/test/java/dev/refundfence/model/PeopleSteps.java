@@ -2,7 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Resolution;
 import java.util.Locale;
 
 /** What people do: a person resolves a review on what was seen some time before, a customer cancels. */

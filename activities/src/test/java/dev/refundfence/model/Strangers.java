@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Resolution;
 import java.util.EnumSet;
 import java.util.Random;
 

@@ -5,8 +5,6 @@ import static dev.refundfence.refund.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.refundfence.observation.EvidenceFold;
-import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Reschedule;
 import dev.refundfence.refund.NextAction;
@@ -17,6 +15,8 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundFacts.Call;
 import dev.refundfence.refund.RefundPolicy;
+import dev.refundfence.store.evidence.EvidenceFold;
+import dev.refundfence.store.evidence.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

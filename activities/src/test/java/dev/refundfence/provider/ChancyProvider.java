@@ -1,6 +1,5 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderOutcome;
@@ -11,6 +10,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.store.evidence.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundFacts.Call;
+import dev.refundfence.store.evidence.Observation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundRequest.Extras;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.store.intake.RefundIntake;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ class AcceptanceTest {
     @Test
     void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
         Terms wholeOnly = new Terms(false, Terms.FOR_EVER, false, Map.of());
-        Acceptances strict = new Acceptances(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
+        RefundIntake strict = new RefundIntake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");
         Refused part = (Refused) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
         assertThat(part.code()).isEqualTo(RefusalCode.AMOUNT_INVALID);
@@ -205,7 +206,7 @@ class AcceptanceTest {
 
     @Test
     void provider_that_is_not_configured_here_is_named_and_refuses_nothing_for_ever() {
-        Acceptances elsewhere = new Acceptances(store.transactions, provider -> null);
+        RefundIntake elsewhere = new RefundIntake(store.transactions, provider -> null);
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNKNOWN);

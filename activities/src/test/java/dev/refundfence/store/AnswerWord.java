@@ -3,6 +3,7 @@ package dev.refundfence.store;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.job.FencedCalls;
 import java.util.Locale;
 
 /** Names any answer of the store by one word, such as {@code already_applied}. */
@@ -14,7 +15,7 @@ final class AnswerWord {
             case ClaimAnswer claim -> claim.result().word();
             case WriteAnswer write -> write.result().word();
             case BeginAnswer.Refused refused -> refused.reason().word();
-            case Calls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
+            case FencedCalls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
             default ->
                 answer.getClass()
                         .getSimpleName()

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.OverdueRefunds;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +39,8 @@ class BacklogTest {
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Rows counters = new Rows(new Transactions(one));
             long before = counters.rowsRead();
-            assertThat(new Sweeps(new Transactions(one), StoreFixture::account).overdue(20, Duration.ofSeconds(30)))
+            assertThat(new OverdueRefunds(new Transactions(one), StoreFixture::account)
+                            .overdue(20, Duration.ofSeconds(30)))
                     .hasSize(20)
                     .extracting(overdue -> overdue.refund().key())
                     .contains(store.rows.key(lost));

@@ -10,6 +10,13 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.BookDifference;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.RegisterAnswer;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.payment.StoredPayment;
+import dev.refundfence.store.review.RefundQueries;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +38,7 @@ class BookTest {
         store.close();
     }
 
-    private final Books books = new Books(store.transactions);
+    private final BookAudit books = new BookAudit(store.transactions);
 
     @Test
     void books_of_open_and_closed_refunds_have_no_differences() {
@@ -110,7 +117,7 @@ class BookTest {
 
         assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
-        assertThat(new Refunds(store.transactions).find(refund.key())).isNotNull();
+        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
     }
 
     private static RegisterAnswer register(String id, String currency) {

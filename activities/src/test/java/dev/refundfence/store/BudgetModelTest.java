@@ -2,6 +2,7 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.store.job.RateLimitedClaims;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One provider's budget in steps of a millisecond: two instances, both lanes, and the real arithmetic of {@link Lanes.Account}.
+ * One provider's budget in steps of a millisecond: two instances, both lanes, and the real arithmetic of {@link RateLimitedClaims.Account}.
  * Temporal's gate is a token bucket that holds a second's worth. A call leaves as soon as it is claimed.
  */
 class BudgetModelTest {
@@ -113,9 +114,9 @@ class BudgetModelTest {
                 instance.allotted = 0;
             }
             if (instance.allotted == 0 && now >= instance.inDebtUntil) {
-                Lanes.Account account = account();
+                RateLimitedClaims.Account account = account();
                 instance.allotted = account.allotment(instance.used);
-                instance.expires = now + Lanes.ALLOTMENT_LIFE.toMillis();
+                instance.expires = now + RateLimitedClaims.ALLOTMENT_LIFE.toMillis();
                 instance.inDebtUntil = now + account.waitForRoom().toMillis();
                 if (instance.allotted > 0) {
                     paidUntil = now + account.debtAfterDraw(instance.allotted).toMillis();
@@ -132,15 +133,15 @@ class BudgetModelTest {
         }
 
         private void gate() {
-            Lanes.Account account = account();
+            RateLimitedClaims.Account account = account();
             paidUntil = now + account.debtAfterGate().toMillis();
             calls[now + Math.toIntExact(account.waitForRoom().toMillis())]++;
             waiting--;
             throughGate++;
         }
 
-        private Lanes.Account account() {
-            return new Lanes.Account(
+        private RateLimitedClaims.Account account() {
+            return new RateLimitedClaims.Account(
                     Instant.ofEpochMilli(now), Duration.ofMillis(paidUntil - now), Duration.ofMillis(SECOND / rate));
         }
 

@@ -21,6 +21,8 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.workflow.contract.CallLimits;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +113,7 @@ class CallTest {
 
     @Test
     void account_of_another_process_begins_nothing_not_even_a_look_up() {
-        Calls other = new Calls(
+        FencedCalls other = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
@@ -211,8 +213,8 @@ class CallTest {
 
     @Test
     void call_begins_soon_after_its_claim_or_is_not_sent() {
-        Calls prompt =
-                new Calls(store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
+        FencedCalls prompt = new FencedCalls(
+                store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, order -> "request"))

@@ -13,6 +13,7 @@ import dev.refundfence.refund.CancelAnswer.NotFound;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
@@ -21,8 +22,8 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.job.Claims;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -115,7 +116,7 @@ class CancelTest {
 
     @Test
     void cancel_of_a_refund_that_ended_otherwise_says_how() {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         assertThat(cancel(success.jobId()))
                 .isInstanceOfSatisfying(
                         Closed.class, c -> assertThat(c.status().state()).isEqualTo(RefundState.SUCCEEDED));

@@ -17,6 +17,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.job.Claims;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.database.DatabaseChecks;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.job.RefundHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +68,7 @@ class CostTest {
         said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));
         Fence fence = new Fence(job, new Attempt(1), claimId);
         said.addAll(saidBy("begin-call", () -> far.begin(fence, NextAction.SEND)));
-        Receipt receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         said.addAll(saidBy("receipt", () -> far.calls.store(receipt)));
         said.addAll(saidBy("complete", () -> far.writes.write(fence)));
 
@@ -97,7 +100,8 @@ class CostTest {
     void drawing_from_the_budget_costs_a_claim_six_more() {
         store.rows.execute("INSERT INTO provider_budgets VALUES ('ledger', UTC_TIMESTAMP(6))");
         RefundKey key = store.rows.key(store.accepted());
-        Lanes lanes = new Lanes(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0));
+        RateLimitedClaims lanes =
+                new RateLimitedClaims(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0));
         assertThat(saidBy("claim", () -> lanes.claim(key, UUID.randomUUID()))).hasSize(6 + 6);
     }
 }

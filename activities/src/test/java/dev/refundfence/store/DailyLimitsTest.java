@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.operations.BookAudit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,7 +27,7 @@ class DailyLimitsTest {
 
     private String ask(RefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        AcceptAnswer answer = new Acceptances(store.transactions, StoreFixture::contract, limits).accept(request);
+        AcceptAnswer answer = new RefundIntake(store.transactions, StoreFixture::contract, limits).accept(request);
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().word()
                 : answer.getClass().getSimpleName();
@@ -41,7 +44,7 @@ class DailyLimitsTest {
                 .containsOnly("Accepted", "daily_limit_exceeded")
                 .filteredOn("Accepted"::equals)
                 .hasSize(4);
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
     }
 
     @Test

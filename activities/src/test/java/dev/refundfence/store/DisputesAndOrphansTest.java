@@ -2,11 +2,17 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.Receipt;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.inbox.Orphan;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.review.Reviews;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -18,9 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
 class DisputesAndOrphansTest {
-    private static final Events.Teller LEDGER = new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final EvidenceInbox.Teller LEDGER =
+            new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     static StoreFixture store;
-    private final Events events = new Events(store.transactions);
+    private final EvidenceInbox events = new EvidenceInbox(store.transactions);
     private final Reviews reviews = new Reviews(store.transactions);
 
     @BeforeAll
@@ -81,7 +88,7 @@ class DisputesAndOrphansTest {
         orphan("re_void", "failed");
 
         assertThat(reviews.orphans(0, 10)).extracting(Orphan::id).containsExactly(open);
-        assertThat(new OpenCounts(store.transactions).read().orphans()).isEqualTo(1);
+        assertThat(new BacklogCounts(store.transactions).read().orphans()).isEqualTo(1);
     }
 
     private long orphan(String refund, String status) {
@@ -89,7 +96,7 @@ class DisputesAndOrphansTest {
                 refund + status,
                 new ProviderEvent.About(null, refund),
                 order -> new ProviderOutcome.Unknown(status),
-                new Receipt.Heard(status, null, "{}"));
-        return ((EventAnswer.Unmatched) events.store(LEDGER, event)).observationId();
+                new CallResult.Heard(status, null, "{}"));
+        return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
     }
 }

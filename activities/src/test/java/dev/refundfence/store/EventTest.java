@@ -4,8 +4,9 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
@@ -14,12 +15,14 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
-import dev.refundfence.store.Events.Teller;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.job.RefundHistory;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +55,7 @@ class EventTest {
     @Test
     void event_about_our_key_is_a_hint_about_that_refund_that_nobody_weighed_yet() {
         Fence fence = store.sending();
-        EventAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
+        InboxAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
         assertThat(stored.wake()).as("its holder will read it").isFalse();
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
@@ -87,7 +90,7 @@ class EventTest {
         Fence fence = store.sending();
         ProviderEvent event = succeeded("twice-" + fence.jobId(), fence);
         stored(HINTING, event);
-        assertThat(events().store(HINTING, event)).isEqualTo(new EventAnswer.SeenBefore());
+        assertThat(events().store(HINTING, event)).isEqualTo(new InboxAnswer.SeenBefore());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
@@ -96,11 +99,11 @@ class EventTest {
     void same_event_many_times_at_once_is_stored_once() {
         Fence fence = store.sending();
         ProviderEvent event = succeeded("storm-" + fence.jobId(), fence);
-        List<CompletableFuture<EventAnswer>> all = IntStream.range(0, 8)
+        List<CompletableFuture<InboxAnswer>> all = IntStream.range(0, 8)
                 .mapToObj(i ->
                         CompletableFuture.supplyAsync(() -> events().store(HINTING, event), Thread::startVirtualThread))
                 .toList();
-        assertThat(all.stream().map(CompletableFuture::join).filter(EventAnswer.Matched.class::isInstance))
+        assertThat(all.stream().map(CompletableFuture::join).filter(InboxAnswer.Matched.class::isInstance))
                 .hasSize(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
@@ -127,7 +130,7 @@ class EventTest {
 
     @Test
     void event_about_a_closed_refund_is_kept_and_moves_nothing() {
-        Seen closed = store.closedAsSucceeded();
+        ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = event(
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
@@ -139,7 +142,7 @@ class EventTest {
 
     @Test
     void event_that_names_only_the_providers_id_is_matched_by_it() {
-        Seen closed = store.closedAsSucceeded();
+        ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = new ProviderEvent(
                 "id-" + closed.jobId(),
                 new About(null, "pr-" + closed.jobId()),
@@ -150,7 +153,7 @@ class EventTest {
 
     @Test
     void event_that_agrees_with_how_its_refund_is_closed_is_kept_and_needs_nobody_to_weigh_it() {
-        Seen closed = store.closedAsSucceeded();
+        ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = event(
                 "same-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
@@ -187,7 +190,7 @@ class EventTest {
         String longId = "x".repeat(5_000) + fence.jobId();
         stored(HINTING, succeeded(longId + "a", fence));
         stored(HINTING, succeeded(longId + "b", fence));
-        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new EventAnswer.SeenBefore());
+        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxAnswer.SeenBefore());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(2);
     }
 
@@ -202,20 +205,20 @@ class EventTest {
                 .containsExactly("event");
     }
 
-    private static Events events() {
-        return new Events(store.transactions);
+    private static EvidenceInbox events() {
+        return new EvidenceInbox(store.transactions);
     }
 
-    private static EventAnswer.Matched stored(Teller teller, ProviderEvent event) {
-        EventAnswer answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(EventAnswer.Matched.class);
-        return (EventAnswer.Matched) answer;
+    private static InboxAnswer.Matched stored(Teller teller, ProviderEvent event) {
+        InboxAnswer answer = events().store(teller, event);
+        assertThat(answer).isInstanceOf(InboxAnswer.Matched.class);
+        return (InboxAnswer.Matched) answer;
     }
 
-    private static EventAnswer.Unmatched unmatched(Teller teller, ProviderEvent event) {
-        EventAnswer answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(EventAnswer.Unmatched.class);
-        return (EventAnswer.Unmatched) answer;
+    private static InboxAnswer.Unmatched unmatched(Teller teller, ProviderEvent event) {
+        InboxAnswer answer = events().store(teller, event);
+        assertThat(answer).isInstanceOf(InboxAnswer.Unmatched.class);
+        return (InboxAnswer.Unmatched) answer;
     }
 
     private static ProviderEvent succeeded(String id, Fence fence) {

@@ -4,21 +4,22 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.refund.NextAction.RECONCILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.observation.OutcomeColumns;
 import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
@@ -172,7 +173,7 @@ class EvidenceTest {
 
     @Test
     void resolution_leaves_unread_what_contradicts_its_end() {
-        Seen failure = store.closedAsFailed();
+        ExpectedVersion failure = store.closedAsFailed();
         long job = failure.jobId();
         store.told(job, outcome(job, "succeeded"), true);
         long second = store.told(job, outcome(job, "another succeeded"), false);

@@ -9,6 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ProviderControls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One budget for both lanes and all instances. Each {@link Lanes} stands for an instance. */
+/** One budget for both lanes and all instances. Each {@link RateLimitedClaims} stands for an instance. */
 @Tag("service")
 class LanesTest {
     /** Calls a second at which the first call uses the budget up for the whole test. */
@@ -47,7 +52,7 @@ class LanesTest {
 
     @Test
     void call_of_one_instance_sends_the_others_to_the_gate_until_it_is_paid_off() {
-        Lanes one = instance(ONE_CALL);
+        RateLimitedClaims one = instance(ONE_CALL);
         long waiting = store.accepted();
         assertThat(fast(one, store.accepted())).isEqualTo(CLAIMED);
         assertThat(fast(one, waiting)).isEqualTo(NEEDS_GATE);
@@ -69,11 +74,11 @@ class LanesTest {
 
     @Test
     void every_claim_of_two_instances_and_both_lanes_is_paid_for_and_an_idle_day_saves_up_one_allotment() {
-        List<Lanes> instances = List.of(instance(50), instance(50));
+        List<RateLimitedClaims> instances = List.of(instance(50), instance(50));
         List<Long> jobs = Stream.generate(store::accepted).limit(20).toList();
         Instant start = store.transactions.read(DatabaseClock::read);
         for (int i = 0; i < jobs.size(); i++) {
-            Lanes lanes = instances.get(i % 2);
+            RateLimitedClaims lanes = instances.get(i % 2);
             if (fast(lanes, jobs.get(i)) == NEEDS_GATE) {
                 assertThat(atGate(lanes, jobs.get(i))).isEqualTo(CLAIMED);
             }
@@ -98,7 +103,7 @@ class LanesTest {
 
     @Test
     void gate_cuts_a_long_debt_to_a_second_and_an_allotment_does_not_last_that_long() {
-        Lanes early = instance(50);
+        RateLimitedClaims early = instance(50);
         fast(early, store.accepted());
         long job = store.accepted();
         paidUntil("1 DAY");
@@ -136,12 +141,12 @@ class LanesTest {
 
     @Test
     void operators_rate_goes_before_the_configured_one() {
-        new Switches(store.transactions)
+        new ProviderControls(store.transactions)
                 .change(
                         StoreFixture.LEDGER,
-                        new ProviderSwitch.Change(null, ONE_CALL),
-                        new ProviderSwitch.By("ada", "too many calls"));
-        Lanes lanes = instance(1_000);
+                        new ProviderControl.Change(null, ONE_CALL),
+                        new ProviderControl.By("ada", "too many calls"));
+        RateLimitedClaims lanes = instance(1_000);
         assertThat(fast(lanes, store.accepted())).isEqualTo(CLAIMED);
         assertThat(fast(lanes, store.accepted())).isEqualTo(NEEDS_GATE);
     }
@@ -159,7 +164,7 @@ class LanesTest {
     @Test
     void claim_that_is_refused_or_repeated_costs_nothing() {
         Fence held = store.held();
-        Lanes lanes = instance(ONE_CALL);
+        RateLimitedClaims lanes = instance(ONE_CALL);
         assertThat(fast(lanes, held.jobId())).isEqualTo(BUSY);
         assertThat(lanes.claim(store.rows.key(held.jobId()), held.claimId()).fence())
                 .isEqualTo(held);
@@ -168,7 +173,7 @@ class LanesTest {
 
     @Test
     void closed_fast_lane_gives_no_new_claim_even_from_its_allotment() {
-        Lanes lanes = instance(1_000);
+        RateLimitedClaims lanes = instance(1_000);
         long job = store.accepted();
         fast(lanes, store.accepted());
         lanes.closeFastLane();
@@ -178,21 +183,21 @@ class LanesTest {
 
     @Test
     void gate_of_another_provider_gives_no_claim() {
-        Lanes lanes = new Lanes(store.transactions, store.claims, Map.of("another", 50.0));
+        RateLimitedClaims lanes = new RateLimitedClaims(store.transactions, store.claims, Map.of("another", 50.0));
         assertThat(lanes.claimAtGate("another", store.rows.key(store.accepted()), UUID.randomUUID())
                         .result())
                 .isEqualTo(NEEDS_GATE);
     }
 
-    private static Lanes instance(double callsPerSecond) {
-        return new Lanes(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, callsPerSecond));
+    private static RateLimitedClaims instance(double callsPerSecond) {
+        return new RateLimitedClaims(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, callsPerSecond));
     }
 
-    private static ClaimAnswer.Result fast(Lanes lanes, long job) {
+    private static ClaimAnswer.Result fast(RateLimitedClaims lanes, long job) {
         return lanes.claim(store.rows.key(job), UUID.randomUUID()).result();
     }
 
-    private static ClaimAnswer.Result atGate(Lanes lanes, long job) {
+    private static ClaimAnswer.Result atGate(RateLimitedClaims lanes, long job) {
         return lanes.claimAtGate(StoreFixture.LEDGER, store.rows.key(job), UUID.randomUUID())
                 .result();
     }

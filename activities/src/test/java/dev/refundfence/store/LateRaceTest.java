@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.refundfence.store.LateScene.Start;
 import dev.refundfence.store.LateScene.Step;
+import dev.refundfence.store.operations.BookAudit;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -85,7 +86,7 @@ class LateRaceTest {
     @AfterAll
     static void booksAgree() {
         try (StoreFixture closing = store) {
-            assertThat(new Books(closing.transactions).differences()).isEmpty();
+            assertThat(new BookAudit(closing.transactions).differences()).isEmpty();
         }
     }
 

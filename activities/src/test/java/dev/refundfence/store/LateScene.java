@@ -1,16 +1,20 @@
 package dev.refundfence.store;
 
+import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyEnd;
-import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LateScene(
         StoreFixture store,
-        Seen closed,
+        ExpectedVersion closed,
 
         @Nullable Fence claim,
         UUID asking,
@@ -100,24 +104,24 @@ record LateScene(
     }
 
     private static LateScene success(StoreFixture store) {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), bounced(success), false);
         return scene(store, success);
     }
 
     private static LateScene failure(StoreFixture store) {
-        Seen failure = store.closedAsFailed();
+        ExpectedVersion failure = store.closedAsFailed();
         store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
         return scene(store, failure);
     }
 
-    private static LateScene scene(StoreFixture store, Seen closed) {
+    private static LateScene scene(StoreFixture store, ExpectedVersion closed) {
         return new LateScene(store, closed, null, UUID.randomUUID(), null);
     }
 
     private LateScene verified() {
         Fence given = store.claimed(closed.jobId());
-        Seen now = new Seen(closed.jobId(), closed.state(), given.attempt());
+        ExpectedVersion now = new ExpectedVersion(closed.jobId(), closed.state(), given.attempt());
         return new LateScene(store, now, given, asking, proposal);
     }
 
@@ -148,15 +152,15 @@ record LateScene(
             case CLAIM -> store.claim(closed.jobId(), asking);
             case CLAIM_OTHER -> store.claim(closed.jobId(), UUID.randomUUID());
             case BEGIN -> store.begin(claim, NextAction.RECONCILE);
-            case BOUNCE -> store.write(claim, new VerifyEnd.Bounced("account_closed"));
-            case CONFIRMED -> store.write(claim, new VerifyEnd.Confirmed());
-            case UNCONFIRMED -> store.write(claim, new VerifyEnd.Unconfirmed(Duration.ofHours(1)));
+            case BOUNCE -> store.write(claim, new VerifyDecision.Bounced("account_closed"));
+            case CONFIRMED -> store.write(claim, new VerifyDecision.Confirmed());
+            case UNCONFIRMED -> store.write(claim, new VerifyDecision.Unconfirmed(Duration.ofHours(1)));
             case OBSERVE -> observe();
             case RESOLVE -> store.resolutions.approve(proposal, "bob");
         };
     }
 
-    private EventAnswer observe() {
+    private InboxAnswer observe() {
         ProviderOutcome outcome =
                 closed.state() == RefundState.SUCCEEDED ? bounced(closed) : new Succeeded("pr-" + closed.jobId());
         ProviderEvent event = new ProviderEvent(
@@ -164,11 +168,11 @@ record LateScene(
                 new ProviderEvent.About(store.rows.job(closed.jobId()).getProviderKey(), null),
                 order -> outcome,
                 new Heard(outcome.word(), null, "{}"));
-        return new Events(store.transactions)
-                .store(new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+        return new EvidenceInbox(store.transactions)
+                .store(new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
     }
 
-    private static Failed bounced(Seen success) {
+    private static Failed bounced(ExpectedVersion success) {
         return new Failed("pr-" + success.jobId(), "account_closed");
     }
 }

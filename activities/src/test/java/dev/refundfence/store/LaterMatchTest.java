@@ -4,6 +4,7 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
@@ -11,9 +12,11 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt.Heard;
-import dev.refundfence.store.EventAnswer.Unmatched;
-import dev.refundfence.store.Events.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.InboxAnswer.Unmatched;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,12 +34,12 @@ class LaterMatchTest {
     private static final Teller LEDGER = new Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     private StoreFixture store;
-    private Sweeps sweeps;
+    private OverdueRefunds sweeps;
 
     @BeforeEach
     void migrate() {
         store = StoreFixture.shared();
-        sweeps = new Sweeps(store.transactions, StoreFixture::account);
+        sweeps = new OverdueRefunds(store.transactions, StoreFixture::account);
     }
 
     @AfterEach
@@ -64,7 +67,7 @@ class LaterMatchTest {
     @Test
     void change_that_was_told_before_a_success_was_booked_makes_its_look_up_due() {
         Fence fence = store.held();
-        new Events(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
+        new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(sweeps.matchLater(10)).isEqualTo(1);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
@@ -133,7 +136,7 @@ class LaterMatchTest {
                 new About(key, id),
                 order -> new Succeeded(id),
                 new Heard("OK", null, "{}"));
-        return ((Unmatched) new Events(store.transactions).store(teller, event)).observationId();
+        return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
     }
 
     private void idTurnsUp(Fence fence) {

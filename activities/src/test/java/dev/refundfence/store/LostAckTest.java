@@ -10,6 +10,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.MysqlLine.Cut;
 import dev.refundfence.store.Operation.Question;
+import dev.refundfence.store.database.CommitUnknownException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

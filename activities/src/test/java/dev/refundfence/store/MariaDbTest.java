@@ -12,6 +12,7 @@ import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -19,9 +20,12 @@ import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.database.DatabaseChecks;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.OverdueRefunds;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -67,7 +71,7 @@ class MariaDbTest {
         assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.writes.write(fence).result()).isEqualTo(ALREADY_APPLIED);
         assertThat(store.writes.write(lost)).isEqualTo(WriteAnswer.SUPERSEDED);
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
     }
 
     @Test
@@ -85,15 +89,16 @@ class MariaDbTest {
         store.acceptances.accept(labelled);
         store.rows.changeTime(
                 store.rows.jobId(labelled.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
-        assertThat(new Sweeps(store.transactions, StoreFixture::account).overdue(10, Duration.ofSeconds(30)))
-                .extracting(Sweeps.Overdue::refund)
+        assertThat(new OverdueRefunds(store.transactions, StoreFixture::account).overdue(10, Duration.ofSeconds(30)))
+                .extracting(OverdueRefunds.Overdue::refund)
                 .containsExactly(new RefundRequest(
                         labelled.key(), labelled.paymentId(), labelled.amount(), RefundRequest.Extras.NONE));
     }
 
     @Test
     void both_lanes_share_one_budget() {
-        Lanes lanes = new Lanes(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, 0.001));
+        RateLimitedClaims lanes =
+                new RateLimitedClaims(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, 0.001));
         assertThat(lanes.claimAtGate(StoreFixture.LEDGER, store.rows.key(store.accepted()), UUID.randomUUID())
                         .result())
                 .isEqualTo(CLAIMED);
@@ -104,10 +109,10 @@ class MariaDbTest {
 
     @Test
     void contradicted_refund_is_swept() {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
         RefundKey key = store.rows.key(success.jobId());
-        assertThat(new Sweeps(store.transactions, StoreFixture::account).contradicted(1_000, Duration.ZERO))
+        assertThat(new OverdueRefunds(store.transactions, StoreFixture::account).contradicted(1_000, Duration.ZERO))
                 .extracting(overdue -> overdue.refund().key())
                 .contains(key);
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.store.database.DatabaseLogin;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

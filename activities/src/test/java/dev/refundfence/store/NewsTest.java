@@ -2,8 +2,11 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.store.RefundNews.Swept;
-import dev.refundfence.store.RefundNews.TakenOver;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.MetricEvent.Swept;
+import dev.refundfence.store.database.MetricEvent.TakenOver;
+import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.store.database.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -29,16 +32,16 @@ class NewsTest {
 
     @Test
     void what_is_rolled_back_is_not_told_and_what_is_committed_is_told_afterwards() {
-        List<RefundNews> heard = new ArrayList<>();
+        List<MetricEvent> heard = new ArrayList<>();
         Transactions transactions = new Transactions(store.pool, heard::add);
 
         transactions.end(sql -> {
             Transactions.tellOnceCommitted(sql, new TakenOver());
-            return Ending.rollBack("no");
+            return TransactionResult.rollBack("no");
         });
         assertThat(heard).isEmpty();
 
-        List<RefundNews> heardInside = transactions.run(sql -> {
+        List<MetricEvent> heardInside = transactions.run(sql -> {
             Transactions.tellOnceCommitted(sql, new TakenOver());
             return List.copyOf(heard);
         });

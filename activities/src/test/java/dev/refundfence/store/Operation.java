@@ -2,6 +2,8 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -11,10 +13,13 @@ import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -133,13 +138,13 @@ enum Operation {
 
     private static Question receipt(StoreFixture store) {
         Fence fence = store.sending();
-        Receipt receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         return new Question(fence.jobId(), asked -> asked.calls.store(receipt));
     }
 
     private static Question heard(StoreFixture store) {
         Fence fence = store.sending();
-        Receipt silence = new Receipt(
+        CallResult silence = new CallResult(
                 store.rows.key(fence.jobId()),
                 fence,
                 NextAction.SEND,
@@ -161,20 +166,20 @@ enum Operation {
     }
 
     private static Question propose(StoreFixture store) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Proposal proposal = ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
         return new Question(review.jobId(), asked -> asked.resolutions.propose(proposal));
     }
 
     private static Question approve(StoreFixture store) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Proposal proposal = ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
         long id = ((ResolutionAnswer.AwaitingApproval) store.resolutions.propose(proposal)).id();
         return new Question(review.jobId(), asked -> asked.resolutions.approve(id, "bob"));
     }
 
     private static Question applyAlone(StoreFixture store) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Proposal proposal = ResolutionTest.proposal(review, Resolution.LOOK_UP_AGAIN);
         return new Question(review.jobId(), asked -> asked.resolutions.applyAlone(proposal));
     }
@@ -185,14 +190,14 @@ enum Operation {
                 "event-" + job,
                 new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
                 order -> new Succeeded("pr-" + job),
-                new Receipt.Heard("OK", null, "{}"));
-        Events.Teller teller = new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-        return new Question(job, asked -> new Events(asked.transactions).store(teller, event));
+                new CallResult.Heard("OK", null, "{}"));
+        EvidenceInbox.Teller teller = new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+        return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(teller, event));
     }
 
     /** A booked refund of which an event says that its money came back. */
-    private static Seen doubted(StoreFixture store) {
-        Seen success = store.closedAsSucceeded();
+    private static ExpectedVersion doubted(StoreFixture store) {
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), new ProviderOutcome.Failed("pr-" + success.jobId(), "account_closed"), false);
         return success;
     }

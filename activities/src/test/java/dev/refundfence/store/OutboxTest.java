@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.outbox.OutgoingEvent;
+import dev.refundfence.store.outbox.UndeliveredEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

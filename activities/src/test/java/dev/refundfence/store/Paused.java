@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.store.database.PausePoint;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

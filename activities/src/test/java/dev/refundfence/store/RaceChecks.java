@@ -8,6 +8,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
+import dev.refundfence.store.job.RefundHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

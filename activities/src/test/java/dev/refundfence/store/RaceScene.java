@@ -3,13 +3,16 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -66,7 +69,7 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
 
     /** Approves the proposal; the other person decides the opposite, alone. */
     ResolutionAnswer resolve(StoreFixture over, RaceManner manner) {
-        Seen review = new Seen(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
+        ExpectedVersion review = new ExpectedVersion(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
         return manner == RaceManner.OTHER
                 ? over.resolutions.applyAlone(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED))
                 : over.resolutions.approve(proposals.getFirst(), "bob");

@@ -2,10 +2,11 @@ package dev.refundfence.store;
 
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -105,12 +106,12 @@ enum RaceStart {
         return givenBack(store, fence, NextAction.SEND);
     }
 
-    private static Seen proposed(StoreFixture store, Seen review) {
+    private static ExpectedVersion proposed(StoreFixture store, ExpectedVersion review) {
         store.resolutions.propose(ResolutionTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED));
         return review;
     }
 
-    private static long reopened(StoreFixture store, Seen review) {
+    private static long reopened(StoreFixture store, ExpectedVersion review) {
         return store.reopened(proposed(store, review).jobId());
     }
 }

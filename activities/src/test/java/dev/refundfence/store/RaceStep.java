@@ -8,6 +8,7 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.store.job.FencedCalls;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -56,7 +57,7 @@ enum RaceStep {
         };
     }
 
-    private static Calls.Stored observe(StoreFixture store, RefundAttemptsRecord call) {
+    private static FencedCalls.Stored observe(StoreFixture store, RefundAttemptsRecord call) {
         Fence fence = RaceScene.fence(call);
         NextAction kind = RaceScene.kind(call);
         ProviderOutcome outcome = kind == NextAction.SEND ? StoreFixture.succeeded(fence) : new NotFound("by key");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.operations.BookAudit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ class RaceTest {
     @AfterAll
     static void booksAgree() {
         try (StoreFixture closing = store) {
-            assertThat(new Books(closing.transactions).differences()).isEmpty();
+            assertThat(new BookAudit(closing.transactions).differences()).isEmpty();
         }
     }
 

@@ -5,17 +5,19 @@ import static dev.refundfence.refund.NextAction.SEND;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.observation.Observation;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.RefundHistory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +41,9 @@ class ReceiptTest {
     @Test
     void receipt_is_stored_once_as_a_proof_and_in_the_claims_record() {
         Fence fence = store.sending();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(Calls.Stored.IN_TIME);
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(Calls.Stored.SEEN_BEFORE);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+                .isEqualTo(FencedCalls.Stored.SEEN_BEFORE);
         assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("succeeded");
         var row = store.transactions.read(
                 sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
@@ -64,7 +67,7 @@ class ReceiptTest {
         Fence zombie = store.sending();
         store.takenOver(zombie);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(Calls.Stored.LATE);
+        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(FencedCalls.Stored.LATE);
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
         assertThat(store.rows.unread(zombie.jobId())).hasSize(1);
     }
@@ -74,7 +77,7 @@ class ReceiptTest {
         Fence other = store.sending();
         long restored = store.accepted();
         assertThat(store.calls.store(success(store.rows.key(restored), StoreFixture.foreign(other))))
-                .isEqualTo(Calls.Stored.LATE);
+                .isEqualTo(FencedCalls.Stored.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getHeard()).isNull();
         assertThat(store.rows.job(restored).getNextAction()).isEqualTo("reconcile");
@@ -86,7 +89,7 @@ class ReceiptTest {
         Fence other = store.sending();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
         assertThat(store.calls.store(success(lost, StoreFixture.foreign(other))))
-                .isEqualTo(Calls.Stored.NO_REFUND);
+                .isEqualTo(FencedCalls.Stored.NO_REFUND);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }
 
@@ -95,7 +98,7 @@ class ReceiptTest {
         Fence fence = store.sending();
         store.answered(StoreFixture.foreign(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getHeard()).isNull();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(Calls.Stored.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
     }
 
     @Test
@@ -115,7 +118,7 @@ class ReceiptTest {
         assertThat(history.unread()).containsOnlyKeys(history.observation(hint));
     }
 
-    private static Receipt success(RefundKey key, Fence fence) {
-        return new Receipt(key, fence, SEND, StoreFixture.succeeded(fence), new Receipt.Heard("200", null, "{}"));
+    private static CallResult success(RefundKey key, Fence fence) {
+        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new CallResult.Heard("200", null, "{}"));
     }
 }

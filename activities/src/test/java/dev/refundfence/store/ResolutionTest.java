@@ -6,23 +6,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.ResolutionAnswer.AlreadyApplied;
-import dev.refundfence.store.ResolutionAnswer.Ambiguous;
-import dev.refundfence.store.ResolutionAnswer.Applied;
-import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.ResolutionAnswer.KeyTooOld;
-import dev.refundfence.store.ResolutionAnswer.NotFound;
-import dev.refundfence.store.ResolutionAnswer.OwnResolution;
-import dev.refundfence.store.ResolutionAnswer.ReviewChanged;
-import dev.refundfence.store.ResolutionAnswer.TooEarly;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.ProposedResolution;
+import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
+import dev.refundfence.store.review.ResolutionAnswer.Ambiguous;
+import dev.refundfence.store.review.ResolutionAnswer.Applied;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
+import dev.refundfence.store.review.ResolutionAnswer.NotFound;
+import dev.refundfence.store.review.ResolutionAnswer.OwnResolution;
+import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
+import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -47,23 +52,23 @@ class ResolutionTest {
         store.close();
     }
 
-    static Proposal proposal(Seen seen, Resolution resolution) {
+    static Proposal proposal(ExpectedVersion seen, Resolution resolution) {
         Proposal.Moved moved =
                 resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved("pr-" + seen.jobId(), null) : null;
         return new Proposal(seen, resolution, new Proposal.Grounds("ticket 7", "seen at the provider"), moved, "ann");
     }
 
-    private static ResolutionAnswer resolve(Seen seen, Resolution resolution) {
+    private static ResolutionAnswer resolve(ExpectedVersion seen, Resolution resolution) {
         return store.resolutions.applyAlone(proposal(seen, resolution));
     }
 
-    private static long proposed(Seen seen, Resolution resolution) {
+    private static long proposed(ExpectedVersion seen, Resolution resolution) {
         return ((AwaitingApproval) store.resolutions.propose(proposal(seen, resolution))).id();
     }
 
     @Test
     void confirmed_success_books_the_business_row_the_evidence_and_the_event_together() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Applied applied = (Applied) resolve(review, Resolution.CONFIRM_SUCCEEDED);
         long job = review.jobId();
         assertThat(applied.status().state()).isEqualTo(RefundState.SUCCEEDED);
@@ -80,19 +85,19 @@ class ResolutionTest {
 
     @Test
     void success_over_another_amount_tells_what_moved() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Proposal.Moved moved = new Proposal.Moved("pr-" + review.jobId(), 1_000L);
         Proposal.Grounds seen = new Proposal.Grounds("ticket 7", "seen at the provider");
         store.resolutions.applyAlone(new Proposal(review, Resolution.CONFIRM_SUCCEEDED, seen, moved, "ann"));
         assertThat(store.rows.lastEvent(review.jobId()))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
         RefundKey key = store.rows.key(review.jobId());
-        assertThat(new Refunds(store.transactions).find(key).movedMinor()).isEqualTo(1_000);
+        assertThat(new RefundQueries(store.transactions).find(key).movedMinor()).isEqualTo(1_000);
     }
 
     @Test
     void confirmed_that_nothing_moved_fails_the_refund_and_gives_its_amount_back() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         Applied applied = (Applied) resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
         assertThat(applied.status().state()).isEqualTo(RefundState.FAILED);
         assertThat(applied.status().reason()).isEqualTo("confirm_nothing_moved");
@@ -102,12 +107,12 @@ class ResolutionTest {
 
     @Test
     void look_up_again_and_send_again_are_due_at_once_and_keep_the_promise() {
-        Seen lookUp = store.inReview();
+        ExpectedVersion lookUp = store.inReview();
         assertThat(((Applied) resolve(lookUp, Resolution.LOOK_UP_AGAIN))
                         .status()
                         .nextAction())
                 .isEqualTo(NextAction.RECONCILE);
-        Seen send = store.inReview();
+        ExpectedVersion send = store.inReview();
         Applied applied = (Applied) resolve(send, Resolution.SEND_AGAIN);
         assertThat(applied.status().nextAction()).isEqualTo(NextAction.SEND);
         assertThat(applied.status().dueIn()).isZero();
@@ -120,12 +125,12 @@ class ResolutionTest {
     @ParameterizedTest
     @EnumSource(Resolution.class)
     void resolution_of_another_attempt_or_of_no_review_changes_no_row(Resolution resolution) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         RefundJobsRecord before = store.rows.job(review.jobId());
-        Seen older = new Seen(review.jobId(), review.state(), new Attempt(0));
+        ExpectedVersion older = new ExpectedVersion(review.jobId(), review.state(), new Attempt(0));
         assertThat(resolve(older, resolution)).isEqualTo(new ReviewChanged(RefundState.MANUAL_REVIEW, new Attempt(1)));
         assertThat(store.rows.job(review.jobId())).isEqualTo(before);
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         assertThat(resolve(success, resolution)).isInstanceOf(ReviewChanged.class);
         assertThat(store.rows.count(REVIEW_RESOLUTIONS, success.jobId())).isZero();
     }
@@ -135,7 +140,7 @@ class ResolutionTest {
             value = Resolution.class,
             names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
     void new_evidence_stops_what_rests_on_silence(Resolution resolution) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long waiting = proposed(review, resolution);
         store.told(review.jobId(), new Succeeded("pr-x"), false);
         assertThat(resolve(review, resolution)).isInstanceOf(ReviewChanged.class);
@@ -149,7 +154,7 @@ class ResolutionTest {
             value = Resolution.class,
             names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
     void as_long_as_a_send_may_still_be_carried_out_it_is_too_early_at_proposal_and_at_approval(Resolution resolution) {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long waiting = proposed(review, resolution);
         store.rows.sendsWereBegun(review.jobId(), "50 MINUTE");
         TooEarly early = (TooEarly) resolve(review, resolution);
@@ -160,7 +165,7 @@ class ResolutionTest {
 
     @Test
     void send_again_is_refused_once_the_provider_may_have_forgotten_the_key() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long waiting = proposed(review, Resolution.SEND_AGAIN);
         store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
         assertThat(resolve(review, Resolution.SEND_AGAIN)).isEqualTo(new KeyTooOld());
@@ -172,14 +177,14 @@ class ResolutionTest {
     void old_key_does_not_matter_where_no_send_can_have_arrived() {
         Fence fence = store.sending();
         store.heard(fence, new NotSent("connection refused"));
-        Seen review = store.toReview(fence);
+        ExpectedVersion review = store.toReview(fence);
         store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
         assertThat(resolve(review, Resolution.SEND_AGAIN)).isInstanceOf(Applied.class);
     }
 
     @Test
     void proposal_changes_nothing_until_another_person_approves_it() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         RefundJobsRecord before = store.rows.job(review.jobId());
         long id = proposed(review, Resolution.CONFIRM_SUCCEEDED);
         assertThat(store.rows.job(review.jobId())).isEqualTo(before);
@@ -194,7 +199,7 @@ class ResolutionTest {
 
     @Test
     void twelve_approvals_at_the_same_time_book_once() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long id = proposed(review, Resolution.CONFIRM_SUCCEEDED);
         List<Object> answers = Together.run(Collections.nCopies(12, () -> store.resolutions.approve(id, "bob")));
         assertThat(answers).filteredOn(Applied.class::isInstance).hasSize(1);
@@ -204,7 +209,7 @@ class ResolutionTest {
 
     @Test
     void approval_of_what_another_resolution_overtook_is_refused_even_at_the_same_attempt() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long success = proposed(review, Resolution.CONFIRM_SUCCEEDED);
         resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
         store.told(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
@@ -215,7 +220,7 @@ class ResolutionTest {
 
     @Test
     void approval_after_the_refund_went_on_and_came_back_is_refused() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         long id = proposed(review, Resolution.CONFIRM_NOTHING_MOVED);
         store.reopened(review.jobId());
         store.toReview(store.claimed(review.jobId()));
@@ -225,8 +230,8 @@ class ResolutionTest {
 
     @Test
     void provider_refund_of_another_refund_is_ambiguous_and_books_nothing() {
-        Seen other = store.closedAsSucceeded();
-        Seen review = store.inReview();
+        ExpectedVersion other = store.closedAsSucceeded();
+        ExpectedVersion review = store.inReview();
         Proposal mistaken = new Proposal(
                 review,
                 Resolution.CONFIRM_SUCCEEDED,

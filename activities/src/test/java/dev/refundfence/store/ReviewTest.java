@@ -2,19 +2,27 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt.Heard;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyEnd;
-import dev.refundfence.store.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.Reviews.Mark;
-import dev.refundfence.store.Reviews.Page;
+import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.review.OpenReview;
+import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.Mark;
+import dev.refundfence.store.review.Reviews.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -28,13 +36,13 @@ import org.junit.jupiter.api.Test;
 class ReviewTest {
     static StoreFixture store;
     static Reviews reviews;
-    static Refunds refunds;
+    static RefundQueries refunds;
 
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
         reviews = new Reviews(store.transactions);
-        refunds = new Refunds(store.transactions);
+        refunds = new RefundQueries(store.transactions);
     }
 
     @AfterAll
@@ -44,7 +52,7 @@ class ReviewTest {
 
     @Test
     void review_is_listed_with_its_reason_its_age_and_what_a_resolution_is_fenced_on() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         store.rows.execute(
                 "UPDATE refund_jobs SET updated_at = updated_at - INTERVAL 2 HOUR WHERE id = " + review.jobId());
         OpenReview listed = listed(review.jobId());
@@ -59,7 +67,7 @@ class ReviewTest {
 
     @Test
     void proposal_that_waits_for_a_second_person_is_part_of_the_review_as_long_as_it_fits() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         AwaitingApproval proposed = (AwaitingApproval)
                 store.resolutions.propose(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
         assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed.id());
@@ -70,10 +78,10 @@ class ReviewTest {
 
     @Test
     void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_a_person_books_it() {
-        Seen failure = store.closedAsFailed();
+        ExpectedVersion failure = store.closedAsFailed();
         store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
         assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
-        Seen looked = verified(failure, new VerifyEnd.Confirmed());
+        ExpectedVersion looked = verified(failure, new VerifyDecision.Confirmed());
         assertThat(listed(failure.jobId()).reason()).isEqualTo("succeeded_after_failed");
         store.resolutions.applyAlone(ResolutionTest.proposal(looked, Resolution.CONFIRM_SUCCEEDED));
         assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
@@ -81,9 +89,9 @@ class ReviewTest {
 
     @Test
     void evidence_against_a_success_that_nobody_confirmed_is_listed() {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), new Failed("pr-" + success.jobId(), "account_closed"), false);
-        verified(success, new VerifyEnd.GivenUp());
+        verified(success, new VerifyDecision.GivenUp());
         OpenReview listed = listed(success.jobId());
         assertThat(listed.reason()).isEqualTo("late_evidence_unconfirmed");
         assertThat(listed.state()).isEqualTo("succeeded");
@@ -91,14 +99,14 @@ class ReviewTest {
 
     @Test
     void success_beside_another_one_is_listed() {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), new Succeeded("pr-second"), false);
-        verified(success, new VerifyEnd.PaidTwice());
+        verified(success, new VerifyDecision.PaidTwice());
         assertThat(listed(success.jobId()).reason()).isEqualTo("paid_twice");
     }
 
     /** How it is seen after a look-up that ended so. */
-    private static Seen verified(Seen closed, VerifyEnd end) {
+    private static ExpectedVersion verified(ExpectedVersion closed, VerifyDecision end) {
         Fence claim = store.claimed(closed.jobId());
         store.write(claim, end);
         return StoreFixture.seen(claim, closed.state());
@@ -106,11 +114,11 @@ class ReviewTest {
 
     @Test
     void success_whose_money_came_back_is_offered_to_nobody() {
-        Seen failure = store.closedAsFailed();
+        ExpectedVersion failure = store.closedAsFailed();
         String refund = "pr-" + failure.jobId();
         store.told(failure.jobId(), new Succeeded(refund), true);
         store.told(failure.jobId(), new Failed(refund, "returned"), true);
-        Seen looked = verified(failure, new VerifyEnd.Refuted());
+        ExpectedVersion looked = verified(failure, new VerifyDecision.Refuted());
 
         assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
         assertThat(store.resolutions.applyAlone(ResolutionTest.proposal(looked, Resolution.CONFIRM_SUCCEEDED)))
@@ -136,7 +144,7 @@ class ReviewTest {
 
     @Test
     void list_can_be_asked_for_one_reason_and_one_provider() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
         assertThat(reviews.open(new Page(null, "nobody", null, 100))).isEmpty();
@@ -146,17 +154,17 @@ class ReviewTest {
     void file_of_a_refund_has_its_claims_its_evidence_its_changes_and_what_people_decided() {
         Fence fence = store.sending();
         store.told(fence.jobId(), StoreFixture.succeeded(fence), false);
-        Seen review = store.toReview(fence);
+        ExpectedVersion review = store.toReview(fence);
         store.resolutions.applyAlone(ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
-        RefundFile file = refunds.file(store.rows.key(review.jobId()));
+        RefundDetails file = refunds.file(store.rows.key(review.jobId()));
         assertThat(file.refund().state()).isEqualTo("succeeded");
         assertThat(file.claims())
                 .singleElement()
                 .satisfies(claim -> assertThat(claim.kind()).isEqualTo("send"));
-        assertThat(file.evidence()).extracting(RefundFile.Heard::kind).containsExactly("event", "resolution");
+        assertThat(file.evidence()).extracting(RefundDetails.Heard::kind).containsExactly("event", "resolution");
         assertThat(file.evidence().getFirst().verified()).isFalse();
         assertThat(file.transitions())
-                .extracting(RefundFile.Transition::toState)
+                .extracting(RefundDetails.Transition::toState)
                 .startsWith("ready", "running", "manual_review")
                 .endsWith("succeeded");
         assertThat(file.resolutions()).singleElement().satisfies(resolved -> {
@@ -178,9 +186,9 @@ class ReviewTest {
 
     @Test
     void refund_is_seen_as_it_stands() {
-        Seen review = store.inReview();
+        ExpectedVersion review = store.inReview();
         assertThat(reviews.standing(store.rows.key(review.jobId())).seen())
-                .isEqualTo(new Seen(review.jobId(), RefundState.MANUAL_REVIEW, review.attempt()));
+                .isEqualTo(new ExpectedVersion(review.jobId(), RefundState.MANUAL_REVIEW, review.attempt()));
     }
 
     @Test
@@ -191,8 +199,8 @@ class ReviewTest {
                 new ProviderEvent.About("not-ours", null),
                 order -> new Succeeded("never asked"),
                 new Heard("OK", null, words));
-        EventAnswer.Unmatched told = (EventAnswer.Unmatched) new Events(store.transactions)
-                .store(new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+        InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
+                .store(new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10))
                 .singleElement()
                 .satisfies(orphan -> {

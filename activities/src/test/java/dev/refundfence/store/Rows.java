@@ -7,13 +7,17 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.observation.Observation;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.RefundHistory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

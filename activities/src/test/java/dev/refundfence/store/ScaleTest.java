@@ -5,13 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.database.DatabaseChecks;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.review.RefundQueries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +114,10 @@ class ScaleTest {
         assertThat(store.rows.job(1_500).getState()).as("there are others").isEqualTo("succeeded");
         line.forget();
         oneRefund();
-        new Sweeps(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
-        new Sweeps(far.transactions, StoreFixture::account).contradicted(50, Duration.ofSeconds(30));
-        new Sweeps(far.transactions, StoreFixture::account).matchLater(50);
-        new OpenCounts(far.transactions).read();
+        new OverdueRefunds(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
+        new OverdueRefunds(far.transactions, StoreFixture::account).contradicted(50, Duration.ofSeconds(30));
+        new OverdueRefunds(far.transactions, StoreFixture::account).matchLater(50);
+        new BacklogCounts(far.transactions).read();
         new Outbox(far.transactions).take(50, Duration.ofSeconds(30));
         List<String> asked = line.said().stream()
                 .filter(QUESTION.asMatchPredicate())
@@ -124,13 +133,14 @@ class ScaleTest {
         far.acceptances.accept(request);
         long job = store.rows.jobId(request.key());
         UUID claimId = UUID.randomUUID();
-        new Lanes(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0)).claim(request.key(), claimId);
+        new RateLimitedClaims(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0))
+                .claim(request.key(), claimId);
         Fence fence = new Fence(job, new Attempt(1), claimId);
         far.begin(fence, NextAction.SEND);
-        Receipt receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         far.calls.store(receipt);
         far.told(job, ProviderEvent.CHANGED, false);
-        new Refunds(far.transactions).file(request.key());
+        new RefundQueries(far.transactions).file(request.key());
         far.writes.write(fence);
     }
 

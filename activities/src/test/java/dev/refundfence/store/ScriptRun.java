@@ -10,6 +10,8 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

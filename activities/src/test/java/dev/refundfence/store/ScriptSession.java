@@ -1,6 +1,13 @@
 package dev.refundfence.store;
 
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 
 /** Everything that one process does with the store, over a connection of its own. */
@@ -9,19 +16,19 @@ final class ScriptSession {
     static final Duration LEASE = Duration.ofMinutes(10);
 
     final Claims claims;
-    final Calls calls;
-    final Writes writes;
-    final Events events;
+    final FencedCalls calls;
+    final FencedWrites writes;
+    final EvidenceInbox events;
     final Resolutions resolutions;
-    final Cancels cancels;
+    final Cancellations cancels;
 
     ScriptSession(Transactions transactions, ProviderContract contract) {
         Claims.Holder holder = new Claims.Holder("worker-1", LEASE);
         claims = new Claims(transactions, holder, StoreFixture::account);
-        calls = new Calls(transactions, provider -> contract, StoreFixture::account, LEASE);
-        writes = new Writes(transactions, holder.worker(), provider -> contract);
-        events = new Events(transactions);
+        calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
+        writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
+        events = new EvidenceInbox(transactions);
         resolutions = new Resolutions(transactions, provider -> contract);
-        cancels = new Cancels(transactions);
+        cancels = new Cancellations(transactions);
     }
 }

@@ -14,6 +14,8 @@ import dev.refundfence.model.Standing;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.ScriptRun.Difference;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Resolution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -143,7 +145,7 @@ class ScriptTest {
                 }))
                 .toList());
         tally.conclude(seeds);
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
     }
 
     private static long[] seeds(int usually) {

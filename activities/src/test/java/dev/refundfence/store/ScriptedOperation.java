@@ -7,18 +7,25 @@ import dev.refundfence.model.Operation;
 import dev.refundfence.model.Resolve;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyEnd;
+import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
@@ -26,7 +33,7 @@ import java.util.UUID;
 /** Carries out the model's operations with the real store, and puts its answers into the model's words. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
-    private static final Receipt.Heard WORDS = new Receipt.Heard("200", null, "{}");
+    private static final CallResult.Heard WORDS = new CallResult.Heard("200", null, "{}");
 
     String carryOut(Operation operation) {
         return switch (operation) {
@@ -57,7 +64,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
 
     private String hear(Operation.Holder holder, Answer answer) {
         return session.calls
-                .store(new Receipt(
+                .store(new CallResult(
                         refund.key, fence(holder), kind(holder), outcome(answer), answer.isHeard() ? WORDS : null))
                 .name();
     }
@@ -83,11 +90,12 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         WriteAnswer answer = session.writes.write(
                 fence(write.holder()),
                 (locked, contract) -> {
-                    read.append(reading(locked, Writes.judgeOpen(locked, contract) instanceof Decision.Complete));
+                    read.append(reading(locked, FencedWrites.judgeOpen(locked, contract) instanceof Decision.Complete));
                     return decision(write.resolve(), locked);
                 },
                 (locked, contract) -> {
-                    read.append(reading(locked, Writes.judgeClosed(locked, contract) instanceof VerifyEnd.Bounced));
+                    read.append(reading(
+                            locked, FencedWrites.judgeClosed(locked, contract) instanceof VerifyDecision.Bounced));
                     return end(write.resolve());
                 });
         return answer.result().word() + read;
@@ -117,14 +125,14 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    private static VerifyEnd end(Resolve resolve) {
+    private static VerifyDecision end(Resolve resolve) {
         return switch (resolve) {
-            case RETURN -> new VerifyEnd.Bounced("account_closed");
-            case ALERT -> new VerifyEnd.Confirmed();
-            case AGREE -> new VerifyEnd.Refuted();
-            case PAID_TWICE -> new VerifyEnd.PaidTwice();
-            case ASK_LATER -> new VerifyEnd.Unconfirmed(Duration.ZERO);
-            case GIVE_UP -> new VerifyEnd.GivenUp();
+            case RETURN -> new VerifyDecision.Bounced("account_closed");
+            case ALERT -> new VerifyDecision.Confirmed();
+            case AGREE -> new VerifyDecision.Refuted();
+            case PAID_TWICE -> new VerifyDecision.PaidTwice();
+            case ASK_LATER -> new VerifyDecision.Unconfirmed(Duration.ZERO);
+            case GIVE_UP -> new VerifyDecision.GivenUp();
             case COMPLETE, SEND_NEXT, LOOK_UP_NEXT, FAIL, REVIEW ->
                 throw new IllegalArgumentException("no verify ends by " + resolve);
         };
@@ -166,14 +174,14 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         boolean proof = event == Event.SUCCESS_PROOF || event == Event.FAILURE_PROOF;
         ProviderOutcome outcome =
                 outcome(event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT ? Answer.SUCCEEDED : Answer.FAILED);
-        EventAnswer answer = session.events.store(
-                new Events.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
+        InboxAnswer answer = session.events.store(
+                new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
                 new ProviderEvent(
                         refund.id + "-" + event,
                         new ProviderEvent.About(refund.providerKey, null),
                         order -> outcome,
                         WORDS));
-        refund.told(event, ((EventAnswer.Matched) answer).observationId());
+        refund.told(event, ((InboxAnswer.Matched) answer).observationId());
         return "stored";
     }
 
@@ -205,8 +213,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return holder.kind() == Kind.SEND ? NextAction.SEND : NextAction.RECONCILE;
     }
 
-    private Seen seen(Operation.Look look) {
-        return new Seen(refund.id, look.state(), new Attempt(look.attempt()));
+    private ExpectedVersion seen(Operation.Look look) {
+        return new ExpectedVersion(refund.id, look.state(), new Attempt(look.attempt()));
     }
 
     private String refundId(boolean anew) {

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,17 +30,17 @@ class SendAgainTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final Calls calls =
-            new Calls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    private final FencedCalls calls =
+            new FencedCalls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
-    private ResolutionAnswer sendAgain(Seen review, ProviderContract contract) {
+    private ResolutionAnswer sendAgain(ExpectedVersion review, ProviderContract contract) {
         return new Resolutions(store.transactions, provider -> contract)
                 .applyAlone(ResolutionTest.proposal(review, Resolution.SEND_AGAIN));
     }
 
     @Test
     void age_of_the_key_does_not_matter_as_long_as_every_send_was_refused() {
-        Seen review = store.toReview(store.refused());
+        ExpectedVersion review = store.toReview(store.refused());
         store.rows.goesBy(review.jobId(), "3 DAY");
         assertThat(sendAgain(review, StoreFixture.CONTRACT))
                 .as("where refusals are final")
@@ -44,7 +50,7 @@ class SendAgainTest {
 
         Fence unheard = store.claimed(review.jobId());
         assertThat(calls.begin(unheard, NextAction.SEND, order -> "request")).isInstanceOf(BeginAnswer.Begun.class);
-        Seen again = store.toReview(unheard);
+        ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");
 
         assertThat(sendAgain(again, CONTRACT)).isEqualTo(new ResolutionAnswer.KeyTooOld());
@@ -52,8 +58,8 @@ class SendAgainTest {
 
     @Test
     void after_commits_may_have_been_lost_it_is_looked_up_first() {
-        Seen review = store.toReview(store.refused());
-        new ServerIdentity(store.transactions).adopt(new ProviderSwitch.By("ann", "restored"));
+        ExpectedVersion review = store.toReview(store.refused());
+        new ServerIdentity(store.transactions).adopt(new ProviderControl.By("ann", "restored"));
         assertThat(new Resolutions(store.transactions, provider -> CONTRACT)
                         .applyAlone(ResolutionTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED)))
                 .isEqualTo(new ResolutionAnswer.LookUpFirst());

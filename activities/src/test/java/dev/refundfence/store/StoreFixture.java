@@ -1,14 +1,14 @@
 package dev.refundfence.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.observation.NewObservation;
-import dev.refundfence.observation.ObservationLog;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -25,18 +25,32 @@ import dev.refundfence.refund.ProviderContract.Wire;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.refund.VerifyEnd;
+import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.NewObservation;
+import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +89,11 @@ public final class StoreFixture implements AutoCloseable {
     public final Transactions transactions;
     public final Rows rows;
     final Payments payments;
-    final Acceptances acceptances;
+    final RefundIntake acceptances;
     public final Claims claims;
-    final Calls calls;
-    final Writes writes;
-    final Cancels cancels;
+    final FencedCalls calls;
+    final FencedWrites writes;
+    final Cancellations cancels;
     final Resolutions resolutions;
 
     private StoreFixture(DatabaseServer server, SchemaAccess access, HikariDataSource pool) {
@@ -89,11 +103,11 @@ public final class StoreFixture implements AutoCloseable {
         transactions = new Transactions(pool);
         rows = new Rows(transactions);
         payments = new Payments(transactions);
-        acceptances = new Acceptances(transactions, StoreFixture::contract);
+        acceptances = new RefundIntake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
-        calls = new Calls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
-        writes = new Writes(transactions, "worker-1", StoreFixture::contract);
-        cancels = new Cancels(transactions);
+        calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
+        writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
+        cancels = new Cancellations(transactions);
         resolutions = new Resolutions(transactions, StoreFixture::contract);
     }
 
@@ -225,13 +239,13 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Stores the provider's answer to this claim's call. */
-    Calls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    FencedCalls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(receipt(fence, kind, outcome));
     }
 
     /** Stores how a call ended that got no answer, so that it leaves no observation. */
-    Calls.Stored heard(Fence fence, ProviderOutcome outcome) {
-        return calls.store(new Receipt(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
+    FencedCalls.Stored heard(Fence fence, ProviderOutcome outcome) {
+        return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
     /** Begins this claim's call, stores that answer, and writes. */
@@ -243,12 +257,12 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Writes this decision about an open refund, whatever the evidence says. */
     public WriteAnswer write(Fence fence, Decision decision) {
-        return writes.write(fence, (refund, contract) -> decision, Writes::judgeClosed);
+        return writes.write(fence, (refund, contract) -> decision, FencedWrites::judgeClosed);
     }
 
     /** Writes this decision about a closed refund, whatever the evidence says. */
-    WriteAnswer write(Fence fence, VerifyEnd end) {
-        return writes.write(fence, Writes::judgeOpen, (refund, contract) -> end);
+    WriteAnswer write(Fence fence, VerifyDecision end) {
+        return writes.write(fence, FencedWrites::judgeOpen, (refund, contract) -> end);
     }
 
     /** Takes a refund out of review, by a hint that says nothing about money. */
@@ -266,18 +280,18 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** A refund whose send was begun long ago and that a person must decide about. */
-    public Seen inReview() {
+    public ExpectedVersion inReview() {
         return toReview(sending());
     }
 
-    Seen toReview(Fence fence) {
+    ExpectedVersion toReview(Fence fence) {
         write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
         rows.sendsWereBegun(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }
 
     /** A refund that was sent and booked. */
-    Seen closedAsSucceeded() {
+    ExpectedVersion closedAsSucceeded() {
         Fence fence = sending();
         write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return seen(fence, RefundState.SUCCEEDED);
@@ -291,14 +305,14 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** A refund that was sent and refused. */
-    Seen closedAsFailed() {
+    ExpectedVersion closedAsFailed() {
         Fence fence = refused();
         write(fence, new Decision.Fail("card_gone"));
         return seen(fence, RefundState.FAILED);
     }
 
-    static Seen seen(Fence fence, RefundState state) {
-        return new Seen(fence.jobId(), state, fence.attempt());
+    static ExpectedVersion seen(Fence fence, RefundState state) {
+        return new ExpectedVersion(fence.jobId(), state, fence.attempt());
     }
 
     /** An event of the provider about that refund, which takes effect as a webhook does. Answers its id. */
@@ -312,8 +326,8 @@ public final class StoreFixture implements AutoCloseable {
                                     LEDGER, ACCOUNT, "event", "event/default/" + UUID.randomUUID(), verified),
                             NewObservation.About.job(jobId, null, null),
                             outcome,
-                            new Receipt.Heard(outcome.word(), null, "{}")));
-            Evidence.arrived(refund, refund.history().observation(id));
+                            new CallResult.Heard(outcome.word(), null, "{}")));
+            EvidenceRule.arrived(refund, refund.history().observation(id));
             return id;
         });
     }
@@ -335,13 +349,13 @@ public final class StoreFixture implements AutoCloseable {
         return new Succeeded("pr-" + fence.jobId());
     }
 
-    public Receipt receipt(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        return new Receipt(
+    public CallResult receipt(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        return new CallResult(
                 rows.key(fence.jobId()),
                 fence,
                 kind,
                 outcome,
-                new Receipt.Heard("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+                new CallResult.Heard("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
     }
 
     /** A fence of that row that was never given. */

@@ -3,12 +3,14 @@ package dev.refundfence.store;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.operations.OverdueRefunds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,7 @@ class SweepTest {
         store.close();
     }
 
-    private final Sweeps sweeps = new Sweeps(store.transactions, StoreFixture::account);
+    private final OverdueRefunds sweeps = new OverdueRefunds(store.transactions, StoreFixture::account);
 
     /** What other tests of this class left is closed for the sweep. */
     @BeforeEach
@@ -120,7 +122,7 @@ class SweepTest {
         store.rows.changeTime(
                 store.rows.jobId(request.key()), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR");
         assertThat(sweeps.overdue(10, Duration.ofSeconds(30)))
-                .extracting(Sweeps.Overdue::refund)
+                .extracting(OverdueRefunds.Overdue::refund)
                 .containsExactly(new RefundRequest(
                         request.key(), request.paymentId(), request.amount(), RefundRequest.Extras.NONE));
     }
@@ -143,7 +145,7 @@ class SweepTest {
     }
 
     private long doubted(String since) {
-        Seen success = store.closedAsSucceeded();
+        ExpectedVersion success = store.closedAsSucceeded();
         store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
 
         moveEvidence(success.jobId(), since);
@@ -200,14 +202,14 @@ class SweepTest {
         store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "UTC_TIMESTAMP(6) - INTERVAL 31 SECOND");
         assertThat(unanswered().getFirst()).isPositive();
         store.rows.changeTime(job, REFUND_JOBS.SWEPT_AT, "swept_at - INTERVAL 31 SECOND");
-        assertThat(new Sweeps(store.transactions, provider -> "another").overdue(10, Duration.ofSeconds(30)))
-                .extracting(Sweeps.Overdue::unanswered)
+        assertThat(new OverdueRefunds(store.transactions, provider -> "another").overdue(10, Duration.ofSeconds(30)))
+                .extracting(OverdueRefunds.Overdue::unanswered)
                 .containsExactly(Duration.ZERO);
     }
 
     private List<Duration> unanswered() {
         return sweeps.overdue(10, Duration.ofSeconds(30)).stream()
-                .map(Sweeps.Overdue::unanswered)
+                .map(OverdueRefunds.Overdue::unanswered)
                 .toList();
     }
 

@@ -12,8 +12,14 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.services.DatabaseServer;
-import dev.refundfence.store.ProviderSwitch.By;
-import dev.refundfence.store.ProviderSwitch.Change;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControl.Change;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +46,7 @@ class SwitchTest {
         store.close();
     }
 
-    private final Switches switches = new Switches(store.transactions);
+    private final ProviderControls switches = new ProviderControls(store.transactions);
     private final ServerIdentity server = new ServerIdentity(store.transactions);
 
     @AfterEach
@@ -56,13 +62,13 @@ class SwitchTest {
 
     @Test
     void provider_that_nobody_switched_sends_as_configured() {
-        assertThat(switches.of("nobody-switched")).isEqualTo(ProviderSwitch.untouched("nobody-switched"));
+        assertThat(switches.of("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
     }
 
     @Test
     void pause_holds_for_claims_until_the_resume_and_both_are_recorded() {
         long job = store.accepted();
-        ProviderSwitch paused = switches.change(StoreFixture.LEDGER, PAUSE, ADA);
+        ProviderControl paused = switches.change(StoreFixture.LEDGER, PAUSE, ADA);
         assertThat(paused.sendsPaused()).isTrue();
         assertThat(paused.pauseReason()).isEqualTo("the provider asked for it");
         assertThat(paused.changedBy()).isEqualTo("ada");
@@ -96,10 +102,10 @@ class SwitchTest {
     @Test
     void budget_and_pause_are_changed_each_for_itself() {
         switches.change("ledger-two", new Change(null, 12.5), ADA);
-        ProviderSwitch both = switches.change("ledger-two", PAUSE, ADA);
+        ProviderControl both = switches.change("ledger-two", PAUSE, ADA);
         assertThat(switches.change("ledger-two", new Change(null, 9.0), new By("bob", "less is enough")))
                 .as("who paused, and since when")
-                .extracting(ProviderSwitch::changedBy, ProviderSwitch::changedAt)
+                .extracting(ProviderControl::changedBy, ProviderControl::changedAt)
                 .containsExactly("ada", both.changedAt());
         assertThat(both.callsPerSecond()).isEqualTo(12.5);
         assertThat(both.sendsPaused()).isTrue();
@@ -193,7 +199,7 @@ class SwitchTest {
     }
 
     private static CancelAnswer cancel(long job) {
-        return new Cancels(store.transactions).cancel(store.rows.key(job));
+        return new Cancellations(store.transactions).cancel(store.rows.key(job));
     }
 
     private static String firstAction() {

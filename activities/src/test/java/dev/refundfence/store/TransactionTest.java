@@ -6,6 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.SessionRules;
+import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Payments;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
@@ -61,7 +69,7 @@ class TransactionTest {
         String payment = store.payment();
         String answer = store.transactions.end(sql -> {
             reserve(sql, payment, 1);
-            return Ending.rollBack("no");
+            return TransactionResult.rollBack("no");
         });
         assertThat(answer).isEqualTo("no");
         assertThat(reserved(payment)).isZero();

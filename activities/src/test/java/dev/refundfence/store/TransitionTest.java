@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
@@ -11,7 +12,9 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Seen;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +47,7 @@ class TransitionTest {
     void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
         long job = take(row);
         assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
         if (row.event() != null) {
             assertThat(store.rows.events(job)).endsWith(row.event());
         }
@@ -90,12 +93,12 @@ class TransitionTest {
         return job;
     }
 
-    private static long confirmedAfterFailure(Seen failure) {
+    private static long confirmedAfterFailure(ExpectedVersion failure) {
         store.told(failure.jobId(), new ProviderOutcome.Succeeded("pr-" + failure.jobId()), true);
         return resolved(Resolution.CONFIRM_SUCCEEDED, failure);
     }
 
-    private static long resolved(Resolution resolution, Seen seen) {
+    private static long resolved(Resolution resolution, ExpectedVersion seen) {
         Proposal.Moved moved =
                 resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved("pr-" + seen.jobId(), null) : null;
         store.resolutions.applyAlone(

@@ -23,8 +23,13 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.VerifyEnd;
+import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -139,7 +144,7 @@ class VerifyTest {
         assertThat(store.rows.events(job)).endsWith("refund.succeeded", "refund.returned");
         assertThat(store.rows.causes(job)).endsWith("completed", "returned");
         assertThat(store.rows.unread(job)).isEmpty();
-        assertThat(new Books(store.transactions).differences()).isEmpty();
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
     }
 
     @Test
@@ -147,7 +152,7 @@ class VerifyTest {
         long job = store.closedAsFailed().jobId();
         store.told(job, new Succeeded("pr-" + job), false);
         Fence fence = store.claimed(job);
-        assertThatThrownBy(() -> store.write(fence, new VerifyEnd.Bounced("account_closed")))
+        assertThatThrownBy(() -> store.write(fence, new VerifyDecision.Bounced("account_closed")))
                 .hasMessage("no transition from failed by returned");
     }
 
@@ -207,7 +212,7 @@ class VerifyTest {
     void unconfirmed_evidence_can_be_dismissed_and_a_second_payment_cannot(boolean paidTwice) {
         long job = doubted();
         Fence claim = store.claimed(job);
-        store.write(claim, paidTwice ? new VerifyEnd.PaidTwice() : new VerifyEnd.GivenUp());
+        store.write(claim, paidTwice ? new VerifyDecision.PaidTwice() : new VerifyDecision.GivenUp());
         store.resolutions.applyAlone(
                 ResolutionTest.proposal(StoreFixture.seen(claim, RefundState.SUCCEEDED), Resolution.DISMISS));
         assertThat(new Reviews(store.transactions).open(new Reviews.Page(null, null, null, 500)))

@@ -1,13 +1,13 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.http.Allowance;
-import dev.refundfence.http.Callers;
-import dev.refundfence.http.Calls;
+import dev.refundfence.http.ClientRateLimit;
 import dev.refundfence.http.ErrorPage;
-import dev.refundfence.http.webhook.Courier;
-import dev.refundfence.http.webhook.HttpCourier;
+import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
+import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.book.Audit;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.SeenNonces;
@@ -59,8 +59,9 @@ class LedgerConfiguration {
     }
 
     @Bean
-    Calls calls(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
-        return new Calls(new Callers(settings.verifier(), nonces::take, Allowance.UNLIMITED, clock));
+    RequestReader calls(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
+        return new RequestReader(
+                new RequestAuthenticator(settings.verifier(), nonces::take, ClientRateLimit.UNLIMITED, clock));
     }
 
     @Bean
@@ -74,14 +75,14 @@ class LedgerConfiguration {
     }
 
     @Bean
-    Courier courier(Clock clock) {
-        return new HttpCourier(clock, Courier.AT_MOST);
+    WebhookSender courier(Clock clock) {
+        return new HttpWebhookSender(clock, WebhookSender.AT_MOST);
     }
 
     /** Not beside a look at the books, which serves nobody. */
     @Bean
     @ConditionalOnWebApplication
-    Relays relays(LedgerProperties.Checked settings, WebhookEvents events, Courier courier) {
+    Relays relays(LedgerProperties.Checked settings, WebhookEvents events, WebhookSender courier) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
                         .map(client ->

@@ -2,9 +2,9 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.BookDifference;
-import dev.refundfence.store.Books;
-import dev.refundfence.store.DatabaseLogin;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.BookDifference;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class Verify implements Callable<Integer> {
     @Override
     public Integer call() {
         return report(
-                DatabaseStart.readBooks(login(System.getenv()), Books::differences),
+                DatabaseStart.readBooks(login(System.getenv()), BookAudit::differences),
                 spec.commandLine().getOut());
     }
 

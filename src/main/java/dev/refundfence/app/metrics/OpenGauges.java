@@ -2,11 +2,11 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.OpenCounts;
-import dev.refundfence.store.OpenNumbers;
-import dev.refundfence.store.OpenNumbers.Jobs;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.Backlog;
+import dev.refundfence.store.operations.Backlog.Jobs;
+import dev.refundfence.store.operations.BacklogCounts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -34,7 +34,7 @@ class OpenGauges {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenGauges.class);
 
-    private final Supplier<OpenNumbers> numbers;
+    private final Supplier<Backlog> numbers;
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
     // The application does not start without its database.
@@ -42,10 +42,10 @@ class OpenGauges {
 
     @Autowired
     OpenGauges(Transactions transactions, MeterRegistry registry) {
-        this(new OpenCounts(transactions)::read, registry);
+        this(new BacklogCounts(transactions)::read, registry);
     }
 
-    OpenGauges(Supplier<OpenNumbers> numbers, MeterRegistry registry) {
+    OpenGauges(Supplier<Backlog> numbers, MeterRegistry registry) {
         this.numbers = numbers;
         this.registry = registry;
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
@@ -65,7 +65,7 @@ class OpenGauges {
         }
     }
 
-    private void show(OpenNumbers open) {
+    private void show(Backlog open) {
         show("refund.jobs.open", open.jobs().stream().map(OpenGauges::row).toList());
         show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
@@ -109,7 +109,7 @@ class OpenGauges {
         return every;
     }
 
-    private static Map<String, Long> paused(OpenNumbers open) {
+    private static Map<String, Long> paused(Backlog open) {
         Map<String, Long> paused = new HashMap<>();
         open.jobs().forEach(jobs -> paused.put(jobs.provider(), 0L));
         open.paused().forEach((provider, isPaused) -> paused.put(provider, isPaused ? 1L : 0L));

@@ -7,8 +7,8 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.RefundListener;
-import dev.refundfence.store.RefundNews;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.MetricListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Counts what the store tells. What each number is stands in {@code docs/metrics.md}. Thread-safe. */
 @Component
-class RefundMetrics implements RefundListener {
+class RefundMetrics implements MetricListener {
 
     private static final Duration[] TIMES_TO_CLOSE = {
         Duration.ofSeconds(1),
@@ -56,25 +56,25 @@ class RefundMetrics implements RefundListener {
     }
 
     @Override
-    public void hear(RefundNews news) {
+    public void hear(MetricEvent news) {
         switch (news) {
-            case RefundNews.Asked asked -> onAsked(asked.answer());
-            case RefundNews.ClaimAsked claim ->
+            case MetricEvent.Asked asked -> onAsked(asked.answer());
+            case MetricEvent.ClaimAsked claim ->
                 count("refund.claims", "answer", claim.answer().result().word());
-            case RefundNews.CallAsked call -> onCallAsked(call.answer());
-            case RefundNews.Called call -> onCalled(call);
-            case RefundNews.WriteAsked write -> {
+            case MetricEvent.CallAsked call -> onCallAsked(call.answer());
+            case MetricEvent.Called call -> onCalled(call);
+            case MetricEvent.WriteAsked write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     count("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
-            case RefundNews.HeardLate late -> count("refund.stale.attempts.blocked", "cause", "receipt");
-            case RefundNews.TakenOver taken -> count("refund.takeovers");
-            case RefundNews.Observed seen ->
+            case MetricEvent.HeardLate late -> count("refund.stale.attempts.blocked", "cause", "receipt");
+            case MetricEvent.TakenOver taken -> count("refund.takeovers");
+            case MetricEvent.Observed seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
-            case RefundNews.Moved moved -> onMoved(moved);
-            case RefundNews.Exceeded exceeded -> count("refund.excess");
-            case RefundNews.Swept swept -> count("refund.sweep.started");
+            case MetricEvent.Moved moved -> onMoved(moved);
+            case MetricEvent.Exceeded exceeded -> count("refund.excess");
+            case MetricEvent.Swept swept -> count("refund.sweep.started");
         }
     }
 
@@ -102,7 +102,7 @@ class RefundMetrics implements RefundListener {
         }
     }
 
-    private void onCalled(RefundNews.Called call) {
+    private void onCalled(MetricEvent.Called call) {
         boolean isLookup = call.kind() == NextAction.RECONCILE;
         String kind = isLookup ? "lookup" : "send";
         String outcome = call.outcome().word();
@@ -110,7 +110,7 @@ class RefundMetrics implements RefundListener {
         lookupShares.count(call.provider(), isLookup);
     }
 
-    private void onMoved(RefundNews.Moved moved) {
+    private void onMoved(MetricEvent.Moved moved) {
         if (moved.state() == RefundState.RETURNED) {
             count("refund.returned");
         } else if (moved.state().isClosed()) {

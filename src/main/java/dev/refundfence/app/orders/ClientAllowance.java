@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.http.Allowance;
+import dev.refundfence.http.ClientRateLimit;
 import dev.refundfence.http.ProblemException;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * So many calls a second for each client, and twice as many at once: one that runs wild holds up no other. Counted by this instance alone.
  * Thread-safe.
  */
-final class ClientAllowance implements Allowance {
+final class ClientAllowance implements ClientRateLimit {
 
     private static final int BURST = 2;
 

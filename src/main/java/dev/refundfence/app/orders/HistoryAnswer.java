@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.store.RefundFile;
+import dev.refundfence.store.review.RefundDetails;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,18 +36,18 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             boolean verified,
             Instant heardAt) {}
 
-    static HistoryAnswer of(RefundFile file) {
+    static HistoryAnswer of(RefundDetails file) {
         return new HistoryAnswer(
                 file.transitions().stream().map(HistoryAnswer::transition).toList(),
                 file.claims().stream().map(HistoryAnswer::attempt).toList(),
                 file.evidence().stream().map(HistoryAnswer::observation).toList());
     }
 
-    private static Transition transition(RefundFile.Transition change) {
+    private static Transition transition(RefundDetails.Transition change) {
         return new Transition(change.fromState(), change.toState(), change.attempt(), change.cause(), change.at());
     }
 
-    private static Attempt attempt(RefundFile.Claim claim) {
+    private static Attempt attempt(RefundDetails.Claim claim) {
         return new Attempt(
                 claim.attempt(),
                 claim.kind(),
@@ -58,7 +58,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
                 claim.endedAs());
     }
 
-    private static Observation observation(RefundFile.Heard heard) {
+    private static Observation observation(RefundDetails.Heard heard) {
         return new Observation(
                 heard.kind(),
                 heard.attempt(),

@@ -1,15 +1,15 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.app.Waking;
+import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.RefundFile;
-import dev.refundfence.store.Refunds;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.review.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.Objects;
@@ -20,12 +20,12 @@ import java.util.Objects;
  */
 final class Intake {
 
-    private final Acceptances acceptances;
-    private final Cancels cancels;
-    private final Refunds refunds;
-    private final Waking waking;
+    private final RefundIntake acceptances;
+    private final Cancellations cancels;
+    private final RefundQueries refunds;
+    private final WorkflowWaker waking;
 
-    Intake(Acceptances acceptances, Cancels cancels, Refunds refunds, Waking waking) {
+    Intake(RefundIntake acceptances, Cancellations cancels, RefundQueries refunds, WorkflowWaker waking) {
         this.acceptances = acceptances;
         this.cancels = cancels;
         this.refunds = refunds;
@@ -80,7 +80,7 @@ final class Intake {
     }
 
     private RefundAnswer answer(RefundKey key, boolean replayed) {
-        RefundFile.Refund refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        RefundDetails.Refund refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
         return RefundAnswer.of(refund, replayed);
     }
 }

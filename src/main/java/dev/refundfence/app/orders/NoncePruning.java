@@ -1,8 +1,8 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.store.CommitUnknownException;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.SeenNonces;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.SeenNonces;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,19 +1,19 @@
 package dev.refundfence.app.orders;
 
 import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.Waking;
-import dev.refundfence.http.Callers;
-import dev.refundfence.http.Calls;
+import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.DocumentedCalls;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.Nonces;
+import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.SeenNonces;
+import dev.refundfence.store.database.SeenNonces;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.review.RefundQueries;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,7 +46,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    Calls signedCalls(RefundsProperties properties, SeenNonces nonces) {
+    RequestReader signedCalls(RefundsProperties properties, SeenNonces nonces) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
@@ -54,7 +54,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
             secrets.put(scope, ClientSecrets.read("refunds.clients", scope, client.secrets(), new ArrayList<>()));
             perSecond.put(scope, client.requestsPerSecond());
         });
-        return new Calls(new Callers(
+        return new RequestReader(new RequestAuthenticator(
                 new SignatureVerifier(secrets, properties.signatureWindow()),
                 new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
                 new ClientAllowance(perSecond),
@@ -62,7 +62,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    Intake intake(Acceptances acceptances, Cancels cancels, Refunds refunds, Waking waking) {
+    Intake intake(RefundIntake acceptances, Cancellations cancels, RefundQueries refunds, WorkflowWaker waking) {
         return new Intake(acceptances, cancels, refunds, waking);
     }
 

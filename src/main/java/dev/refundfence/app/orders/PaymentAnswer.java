@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.store.StoredPayment;
+import dev.refundfence.store.payment.StoredPayment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

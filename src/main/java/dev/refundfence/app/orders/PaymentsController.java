@@ -1,17 +1,17 @@
 package dev.refundfence.app.orders;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.Payments;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.RegisterAnswer;
-import dev.refundfence.store.Registrations;
-import dev.refundfence.store.StoredPayment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.RegisterAnswer;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.payment.StoredPayment;
+import dev.refundfence.store.review.RefundQueries;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,12 +35,12 @@ class PaymentsController {
     /** How many of a payment's refunds are shown with it; all of them are in the list of refunds. */
     static final int REFUNDS = 100;
 
-    private final Calls calls;
+    private final RequestReader calls;
     private final Registrations registrations;
     private final Payments payments;
-    private final Refunds refunds;
+    private final RefundQueries refunds;
 
-    PaymentsController(Calls calls, Registrations registrations, Payments payments, Refunds refunds) {
+    PaymentsController(RequestReader calls, Registrations registrations, Payments payments, RefundQueries refunds) {
         this.calls = calls;
         this.registrations = registrations;
         this.payments = payments;
@@ -60,7 +60,7 @@ class PaymentsController {
 
     @PutMapping
     ResponseEntity<PaymentAnswer> register(HttpServletRequest request, @PathVariable String paymentId) {
-        Calls.Call<PaymentBody> call = calls.read(request, PaymentBody.class);
+        RequestReader.Call<PaymentBody> call = calls.read(request, PaymentBody.class);
         return switch (registrations.register(parsed(call.scope(), paymentId, call.body()))) {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment(), null));
@@ -79,7 +79,7 @@ class PaymentsController {
 
     @PostMapping("/dispute")
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
-        Calls.Call<DisputeBody> call = calls.read(request, DisputeBody.class);
+        RequestReader.Call<DisputeBody> call = calls.read(request, DisputeBody.class);
         Optional<StoredPayment> stored = payments.dispute(
                 new Scope(call.scope()), named(paymentId), call.body().disputed());
         return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)), null);
@@ -90,7 +90,10 @@ class PaymentsController {
         Scope scope = new Scope(calls.client(request));
         StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
-                refunds.list(new Refunds.Page(scope, null, paymentId, null, null, null, null, REFUNDS)).items().stream()
+                refunds
+                        .list(new RefundQueries.Page(scope, null, paymentId, null, null, null, null, REFUNDS))
+                        .items()
+                        .stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList();
         return PaymentAnswer.of(stored, newest);

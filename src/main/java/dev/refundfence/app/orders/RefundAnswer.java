@@ -6,7 +6,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.RefundFile;
+import dev.refundfence.store.review.RefundDetails;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ record RefundAnswer(
         String workflowId) {
 
     /** {@code replayed}: whether this answers a request that was taken before. */
-    static RefundAnswer of(RefundFile.Refund refund, boolean replayed) {
+    static RefundAnswer of(RefundDetails.Refund refund, boolean replayed) {
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundAnswer(
                 refund.operationKey(),

@@ -5,7 +5,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.Refunds;
+import dev.refundfence.store.review.RefundQueries;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,8 +25,8 @@ record RefundFilter(
     private static final int USUAL_PAGE = 100;
 
     /** What is asked for, in the name of this caller. */
-    Refunds.Page page(Scope scope) {
-        return new Refunds.Page(
+    RefundQueries.Page page(Scope scope) {
+        return new RefundQueries.Page(
                 scope,
                 read(state, RefundState::of, "state must be one of " + states()),
                 read(paymentId, RefundFilter::name, "payment_id must be " + OperationKey.RULE),
@@ -41,12 +41,12 @@ record RefundFilter(
     }
 
     private int size() {
-        String wrong = "limit must be from 1 to " + Refunds.LONGEST_PAGE;
+        String wrong = "limit must be from 1 to " + RefundQueries.LONGEST_PAGE;
         Integer given = read(limit, Integer::parseInt, wrong);
         if (given == null) {
             return USUAL_PAGE;
         }
-        if (given < 1 || given > Refunds.LONGEST_PAGE) {
+        if (given < 1 || given > RefundQueries.LONGEST_PAGE) {
             throw new ProblemException(CallProblem.PARAMETER_INVALID, wrong);
         }
         return given;

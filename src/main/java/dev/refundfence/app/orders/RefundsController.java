@@ -1,13 +1,13 @@
 package dev.refundfence.app.orders;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.RefundFile;
-import dev.refundfence.store.Refunds;
+import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.review.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
@@ -28,11 +28,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/v1/refunds")
 class RefundsController {
 
-    private final Calls calls;
+    private final RequestReader calls;
     private final Intake intake;
-    private final Refunds refunds;
+    private final RefundQueries refunds;
 
-    RefundsController(Calls calls, Intake intake, Refunds refunds) {
+    RefundsController(RequestReader calls, Intake intake, RefundQueries refunds) {
         this.calls = calls;
         this.intake = intake;
         this.refunds = refunds;
@@ -49,7 +49,7 @@ class RefundsController {
 
     @PostMapping
     ResponseEntity<RefundAnswer> ask(HttpServletRequest request) {
-        Calls.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
+        RequestReader.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
         RefundAnswer answer = intake.accept(order(call));
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
@@ -63,7 +63,7 @@ class RefundsController {
 
     @GetMapping("/{operationKey}/history")
     HistoryAnswer history(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundFile file = refunds.file(key(calls.client(request), operationKey));
+        RefundDetails file = refunds.file(key(calls.client(request), operationKey));
         return HistoryAnswer.of(found(file, operationKey));
     }
 
@@ -75,7 +75,7 @@ class RefundsController {
 
     @GetMapping
     PageAnswer list(HttpServletRequest request, @ParameterObject RefundFilter filter) {
-        Refunds.Listing found = refunds.list(filter.page(new Scope(calls.client(request))));
+        RefundQueries.Listing found = refunds.list(filter.page(new Scope(calls.client(request))));
         return new PageAnswer(
                 found.items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
@@ -88,7 +88,7 @@ class RefundsController {
         return intake.cancel(key(calls.client(request), operationKey));
     }
 
-    private static RefundOrder order(Calls.KeyedCall<RefundBody> call) {
+    private static RefundOrder order(RequestReader.KeyedCall<RefundBody> call) {
         RefundBody body = call.body();
         return new RefundOrder(
                 call.scope(),

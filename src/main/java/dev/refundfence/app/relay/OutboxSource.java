@@ -2,9 +2,9 @@ package dev.refundfence.app.relay;
 
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
-import dev.refundfence.store.CommitUnknownException;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.Outbox;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.outbox.Outbox;
 import java.time.Duration;
 import java.util.List;
 

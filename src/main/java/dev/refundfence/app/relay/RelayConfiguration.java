@@ -1,11 +1,11 @@
 package dev.refundfence.app.relay;
 
 import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.http.webhook.Courier;
-import dev.refundfence.http.webhook.HttpCourier;
+import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
-import dev.refundfence.store.Outbox;
+import dev.refundfence.http.webhook.WebhookSender;
+import dev.refundfence.store.outbox.Outbox;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -16,7 +16,7 @@ class RelayConfiguration {
 
     @Bean
     Relays relays(RefundsProperties properties, Outbox outbox) {
-        Courier courier = new HttpCourier(Clock.systemUTC(), Courier.AT_MOST);
+        WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
         return new Relays(
                 properties.events().webhook().receiver().stream()
                         .map(receiver -> new Relay("refunds", receiver, new OutboxSource(outbox), courier))

@@ -1,11 +1,11 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.ProposalSummary;
-import dev.refundfence.store.Reviews;
+import dev.refundfence.store.review.ProposalSummary;
+import dev.refundfence.store.review.Reviews;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Proposes and approves for many refunds in one request. Each goes through the {@link Desk} in a transaction of its own, so it is fenced as
+ * Proposes and approves for many refunds in one request. Each goes through the {@link ReviewService} in a transaction of its own, so it is fenced as
  * a single one is, and one that is refused does not hold up the others.
  */
 @RestController
@@ -36,9 +36,9 @@ class BulkController {
     private static final Logger LOG = LoggerFactory.getLogger(BulkController.class);
 
     private final Reviews reviews;
-    private final Desk desk;
+    private final ReviewService desk;
 
-    BulkController(Reviews reviews, Desk desk) {
+    BulkController(Reviews reviews, ReviewService desk) {
         this.reviews = reviews;
         this.desk = desk.forBulk();
     }
@@ -49,7 +49,7 @@ class BulkController {
     /** {@code effect}: as it was shown with the proposal. */
     record Approval(long id, String effect) {}
 
-    /** What became of one refund. {@code status}: as in {@link Desk.Outcome}, or {@code refused} with the problem's code and detail. */
+    /** What became of one refund. {@code status}: as in {@link ReviewService.Outcome}, or {@code refused} with the problem's code and detail. */
     record Result(
             String scope,
             String operationKey,
@@ -60,7 +60,7 @@ class BulkController {
 
     @PostMapping("/reviews/resolutions")
     String resolve(HttpServletRequest request, Principal operator) {
-        BulkResolutionBody body = Calls.readBody(request, BulkResolutionBody.class);
+        BulkResolutionBody body = RequestReader.readBody(request, BulkResolutionBody.class);
         DeskPage<BulkResolutionBody.Target> targets = body.select(reviews);
         List<Result> results = new ArrayList<>();
         for (BulkResolutionBody.Target target : targets.items()) {
@@ -90,7 +90,8 @@ class BulkController {
     @PostMapping("/resolutions/approve")
     String approve(HttpServletRequest request, Principal operator) {
         List<Approval> approvals = checked(
-                "proposals", Calls.readBody(request, ApprovalsBody.class).proposals());
+                "proposals",
+                RequestReader.readBody(request, ApprovalsBody.class).proposals());
         List<ProposalSummary> proposals =
                 find(approvals.stream().map(Approval::id).toList());
         List<Result> results = new ArrayList<>();
@@ -115,9 +116,10 @@ class BulkController {
                 .toList();
     }
 
-    private static Result decide(String scope, String key, @Nullable Long id, Supplier<Desk.Outcome> decision) {
+    private static Result decide(
+            String scope, String key, @Nullable Long id, Supplier<ReviewService.Outcome> decision) {
         try {
-            Desk.Outcome outcome = decision.get();
+            ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
             return new Result(scope, key, outcome.id(), outcome.status(), null, null);
         } catch (ProblemException refused) {

@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.OpenReview;
-import dev.refundfence.store.Reviews;
+import dev.refundfence.store.review.OpenReview;
+import dev.refundfence.store.review.Reviews;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

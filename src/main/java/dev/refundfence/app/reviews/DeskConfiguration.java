@@ -2,11 +2,11 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
-import dev.refundfence.app.Waking;
+import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.store.Resolutions;
-import dev.refundfence.store.Reviews;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,8 +46,9 @@ class DeskConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    Desk desk(RefundsProperties properties, Reviews reviews, Resolutions resolutions, Waking waking) {
-        return new Desk(reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waking);
+    ReviewService desk(RefundsProperties properties, Reviews reviews, Resolutions resolutions, WorkflowWaker waking) {
+        return new ReviewService(
+                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waking);
     }
 
     @Bean

@@ -2,8 +2,8 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.Reviews;
-import dev.refundfence.store.Reviews.Mark;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.Mark;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.http.Calls;
-import dev.refundfence.store.Reviews.Mark;
-import dev.refundfence.store.UndeliveredEvent;
-import dev.refundfence.store.UndeliveredEvents;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.store.outbox.UndeliveredEvent;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.review.Reviews.Mark;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -51,7 +51,7 @@ class EventsController {
 
     @PostMapping("/redrive")
     String redrive(HttpServletRequest request, Principal operator) {
-        RedriveBody body = Calls.readBody(request, RedriveBody.class);
+        RedriveBody body = RequestReader.readBody(request, RedriveBody.class);
         List<String> wanted = body.events();
         int redriven = events.redrive(wanted, operator.getName(), body.why());
         LOG.info("{} of {} events are sent once more, as {} wants", redriven, wanted.size(), operator.getName());

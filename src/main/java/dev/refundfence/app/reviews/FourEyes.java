@@ -1,6 +1,6 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Resolution;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,15 +1,15 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.app.Budgets;
+import dev.refundfence.app.RateLimits;
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.ProviderSwitch;
-import dev.refundfence.store.ServerIdentity;
-import dev.refundfence.store.Switches;
+import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,11 @@ class ProvidersController {
     private static final Logger LOG = LoggerFactory.getLogger(ProvidersController.class);
 
     private final Providers providers;
-    private final Switches switches;
+    private final ProviderControls switches;
     private final ServerIdentity server;
-    private final Budgets budgets;
+    private final RateLimits budgets;
 
-    ProvidersController(Providers providers, Switches switches, ServerIdentity server, Budgets budgets) {
+    ProvidersController(Providers providers, ProviderControls switches, ServerIdentity server, RateLimits budgets) {
         this.providers = providers;
         this.switches = switches;
         this.server = server;
@@ -59,15 +59,15 @@ class ProvidersController {
 
     @PutMapping
     String change(@PathVariable String provider, HttpServletRequest request, Authentication operator) {
-        SwitchBody body = Calls.readBody(request, SwitchBody.class);
+        SwitchBody body = RequestReader.readBody(request, SwitchBody.class);
         requireRole(operator, body);
         known(provider);
-        ProviderSwitch.Change change = body.change();
-        ProviderSwitch.By by = new ProviderSwitch.By(operator.getName(), body.why());
+        ProviderControl.Change change = body.change();
+        ProviderControl.By by = new ProviderControl.By(operator.getName(), body.why());
         if (body.isResume()) {
             settleServer(provider, body, by);
         }
-        ProviderSwitch changed = switches.change(provider, change, by);
+        ProviderControl changed = switches.change(provider, change, by);
         budgets.hold(changed);
         LOG.info("{} is switched by {}: {}", provider, by.who(), changed);
         return told(changed);
@@ -83,7 +83,7 @@ class ProvidersController {
     }
 
     // Sends would not begin anyway. To adopt a server says that somebody knows what the failover lost.
-    private void settleServer(String provider, SwitchBody body, ProviderSwitch.By by) {
+    private void settleServer(String provider, SwitchBody body, ProviderControl.By by) {
         if (body.adoptsServer()) {
             // Where it is no other one the operator alone knows why, and has paused sends.
             if (!server.isNew() && !switches.of(provider).sendsPaused()) {
@@ -100,8 +100,8 @@ class ProvidersController {
     }
 
     // One that is not configured any more can still be paused, which only a resume ends.
-    private ProviderSwitch known(String provider) {
-        ProviderSwitch now = switches.of(provider);
+    private ProviderControl known(String provider) {
+        ProviderControl now = switches.of(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(
                     CallProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
@@ -109,7 +109,7 @@ class ProvidersController {
         return now;
     }
 
-    private String told(ProviderSwitch now) {
+    private String told(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
         return DeskJson.write(new Switched(
                 now.provider(),

@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestReader;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -42,7 +42,7 @@ final class RequestRules {
 
     /** For browsers that name no origin: no form can send this media type, and a script of another site must ask first. */
     static @Nullable Problem changesAreJson(HttpServletRequest request) {
-        return request.getMethod().equals("GET") || Calls.isJson(request.getContentType())
+        return request.getMethod().equals("GET") || RequestReader.isJson(request.getContentType())
                 ? null
                 : CallProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
     }

@@ -3,8 +3,8 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.Money;
-import dev.refundfence.store.Proposal;
-import dev.refundfence.store.Resolution;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
 import org.jspecify.annotations.Nullable;
 
 /** What a person asks for. Who it is never stands in the body. */

@@ -1,18 +1,18 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.OpenReview;
-import dev.refundfence.store.Orphan;
-import dev.refundfence.store.RefundFile;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.Reviews;
-import dev.refundfence.store.Reviews.Mark;
+import dev.refundfence.store.inbox.Orphan;
+import dev.refundfence.store.review.OpenReview;
+import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.Mark;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
@@ -40,10 +40,10 @@ class ReviewController {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewController.class);
 
     private final Reviews reviews;
-    private final Refunds refunds;
-    private final Desk desk;
+    private final RefundQueries refunds;
+    private final ReviewService desk;
 
-    ReviewController(Reviews reviews, Refunds refunds, Desk desk) {
+    ReviewController(Reviews reviews, RefundQueries refunds, ReviewService desk) {
         this.reviews = reviews;
         this.refunds = refunds;
         this.desk = desk;
@@ -63,7 +63,7 @@ class ReviewController {
     @GetMapping("/refunds/{scope}/{operationKey}")
     String show(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
-        RefundFile file = refunds.file(key);
+        RefundDetails file = refunds.file(key);
         if (file == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
         }
@@ -82,7 +82,7 @@ class ReviewController {
 
     @PostMapping("/orphans/dismiss")
     String dismiss(HttpServletRequest request, Principal operator) {
-        DismissBody body = Calls.readBody(request, DismissBody.class);
+        DismissBody body = RequestReader.readBody(request, DismissBody.class);
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
         if (ids.isEmpty() || ids.size() > Reviews.LONGEST_PAGE) {
             throw StrictJson.invalid("ids must be 1 to " + Reviews.LONGEST_PAGE + " ids of orphans");
@@ -99,8 +99,8 @@ class ReviewController {
             HttpServletRequest request,
             Principal operator)
             throws IOException {
-        ResolutionBody body = Calls.readBody(request, ResolutionBody.class);
-        Desk.Outcome outcome = desk.resolve(key(scope, operationKey), body, operator.getName());
+        ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
+        ReviewService.Outcome outcome = desk.resolve(key(scope, operationKey), body, operator.getName());
         LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, operationKey, outcome.status());
         return ResponseEntity.status(HttpStatus.CREATED).body(DeskJson.write(outcome));
     }
@@ -110,8 +110,8 @@ class ReviewController {
 
     @PostMapping("/resolutions/{id}/approve")
     String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
-        String effect = Calls.readBody(request, ApprovalBody.class).effect();
-        Desk.Outcome outcome = desk.approve(DeskPage.number("id", id), effect, operator.getName());
+        String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
+        ReviewService.Outcome outcome = desk.approve(DeskPage.number("id", id), effect, operator.getName());
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return DeskJson.write(outcome);
     }

@@ -2,10 +2,10 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.Runs;
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.Refunds;
+import dev.refundfence.store.review.RefundQueries;
 import io.temporal.client.WorkflowServiceException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -25,10 +25,10 @@ class RunsController {
     private static final Logger LOG = LoggerFactory.getLogger(RunsController.class);
     private static final Duration SOON = Duration.ofSeconds(5);
 
-    private final Refunds refunds;
+    private final RefundQueries refunds;
     private final Runs runs;
 
-    RunsController(Refunds refunds, Runs runs) {
+    RunsController(RefundQueries refunds, Runs runs) {
         this.refunds = refunds;
         this.runs = runs;
     }
@@ -48,7 +48,7 @@ class RunsController {
             HttpServletRequest request,
             Principal operator) {
         String why = ResolutionBody.text(
-                "reason", Calls.readBody(request, UnwedgeBody.class).reason());
+                "reason", RequestReader.readBody(request, UnwedgeBody.class).reason());
         RefundKey key = ReviewController.key(scope, operationKey);
         if (refunds.find(key) == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);

@@ -1,13 +1,13 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.EventAnswer;
-import dev.refundfence.store.Events;
-import dev.refundfence.store.Events.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
@@ -27,10 +27,10 @@ class SettlementController {
 
     private static final Logger LOG = LoggerFactory.getLogger(SettlementController.class);
 
-    private final Events events;
+    private final EvidenceInbox events;
     private final Providers providers;
 
-    SettlementController(Events events, Providers providers) {
+    SettlementController(EvidenceInbox events, Providers providers) {
         this.events = events;
         this.providers = providers;
     }
@@ -50,16 +50,16 @@ class SettlementController {
         if (gateway == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider is configured under this name");
         }
-        SettlementBody body = Calls.readBody(request, SettlementBody.class);
+        SettlementBody body = RequestReader.readBody(request, SettlementBody.class);
         Teller teller = new Teller(provider, gateway.account(), false);
         int stored = 0;
         int seenBefore = 0;
         int unmatched = 0;
         for (var line : body.read()) {
             switch (events.store(teller, body.hash(), line)) {
-                case EventAnswer.Matched m -> stored++;
-                case EventAnswer.SeenBefore s -> seenBefore++;
-                case EventAnswer.Unmatched u -> unmatched++;
+                case InboxAnswer.Matched m -> stored++;
+                case InboxAnswer.SeenBefore s -> seenBefore++;
+                case InboxAnswer.Unmatched u -> unmatched++;
             }
         }
         Taken taken = new Taken(stored, seenBefore, unmatched);

@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.ProviderSwitch.Change;
+import dev.refundfence.store.operations.ProviderControl.Change;
 import org.jspecify.annotations.Nullable;
 
 /** What is to be switched for a provider, and why. {@code newDatabase}: the resume takes the database's new server for good. */

@@ -1,8 +1,8 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.Sweeps;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowServiceException;
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Starts a run for each refund in review that has none, as after a termination: operators find reviews by their runs. */
-record ReviewSweep(Sweeps sweeps, WorkflowClient client) {
+record ReviewSweep(OverdueRefunds sweeps, WorkflowClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewSweep.class);
     private static final int PAGE = 100;
 

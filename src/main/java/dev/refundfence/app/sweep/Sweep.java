@@ -1,10 +1,10 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.CommitUnknownException;
-import dev.refundfence.store.DatabaseFailedException;
-import dev.refundfence.store.Sweeps;
-import dev.refundfence.store.Sweeps.Overdue;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.operations.OverdueRefunds.Overdue;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.grpc.Status;
@@ -55,7 +55,7 @@ public final class Sweep {
     private final Runnable match;
 
     /** Wakes refunds that have been due, or whose evidence has waited, for longer than {@code after}. */
-    public Sweep(Sweeps sweeps, WorkflowClient client, Duration after, Duration lease) {
+    public Sweep(OverdueRefunds sweeps, WorkflowClient client, Duration after, Duration lease) {
         this(
                 () -> page(sweeps, after),
                 overdue -> {
@@ -99,12 +99,12 @@ public final class Sweep {
     }
 
     // What is overdue comes first, so that evidence never keeps a refund from being looked after.
-    private static List<Overdue> page(Sweeps sweeps, Duration after) {
+    private static List<Overdue> page(OverdueRefunds sweeps, Duration after) {
         return Stream.concat(sweeps.overdue(PAGE, after).stream(), sweeps.contradicted(PAGE, after).stream())
                 .toList();
     }
 
-    private static void match(Sweeps sweeps) {
+    private static void match(OverdueRefunds sweeps) {
         int matched = sweeps.matchLater(PAGE);
         if (matched > 0) {
             LOG.info("matched {} pieces of evidence that came before their refund was known", matched);

@@ -1,7 +1,7 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.store.Sweeps;
+import dev.refundfence.store.operations.OverdueRefunds;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
@@ -15,7 +15,7 @@ class SweepConfiguration {
 
     @Bean
     Sweep sweep(
-            Sweeps sweeps,
+            OverdueRefunds sweeps,
             WorkflowClient client,
             @Value("${refunds.sweep-after:30s}") Duration after,
             RefundsProperties properties) {
@@ -23,7 +23,7 @@ class SweepConfiguration {
     }
 
     @Bean
-    ReviewSweep reviewSweep(Sweeps sweeps, WorkflowClient client) {
+    ReviewSweep reviewSweep(OverdueRefunds sweeps, WorkflowClient client) {
         return new ReviewSweep(sweeps, client);
     }
 

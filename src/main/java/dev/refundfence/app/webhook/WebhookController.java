@@ -1,14 +1,14 @@
 package dev.refundfence.app.webhook;
 
-import dev.refundfence.app.Waking;
+import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.store.EventAnswer;
-import dev.refundfence.store.Events;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;
@@ -33,11 +33,11 @@ class WebhookController {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
-    private final Map<String, Door> doors;
-    private final Events events;
-    private final Waking waking;
+    private final Map<String, WebhookEndpoint> doors;
+    private final EvidenceInbox events;
+    private final WorkflowWaker waking;
 
-    WebhookController(Doors doors, Events events, Waking waking) {
+    WebhookController(WebhookEndpoints doors, EvidenceInbox events, WorkflowWaker waking) {
         this.doors = doors.byProvider();
         this.events = events;
         this.waking = waking;
@@ -45,11 +45,11 @@ class WebhookController {
 
     @PostMapping("/webhooks/{provider}")
     ResponseEntity<Void> take(@PathVariable String provider, HttpServletRequest request) {
-        Door door = doors.get(provider);
+        WebhookEndpoint door = doors.get(provider);
         if (door == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
-        byte[] body = Calls.body(request, MAX_BODY_BYTES);
+        byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
         switch (door.reader().read(headers(request), body)) {
             case WebhookMessage.Forged forged -> {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
@@ -66,22 +66,22 @@ class WebhookController {
         return ResponseEntity.noContent().build();
     }
 
-    private void store(Door door, ProviderEvent event) {
+    private void store(WebhookEndpoint door, ProviderEvent event) {
         String provider = door.teller().provider();
         switch (events.store(door.teller(), event)) {
             // Usual: such an event often comes before the reply that tells the id.
-            case EventAnswer.Unmatched stored
+            case InboxAnswer.Unmatched stored
             when event.onlyNamesItsRefund() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
-            case EventAnswer.Unmatched stored ->
+            case InboxAnswer.Unmatched stored ->
                 LOG.warn("{} told of a refund that is none of ours: observation {}", provider, stored.observationId());
-            case EventAnswer.Matched stored -> {
+            case InboxAnswer.Matched stored -> {
                 LOG.info("{} told of {}", provider, stored.refund().key());
                 if (stored.wake()) {
                     waking.wake(stored.refund().key());
                 }
             }
-            case EventAnswer.SeenBefore again -> LOG.info("An event of {} came again", provider);
+            case InboxAnswer.SeenBefore again -> LOG.info("An event of {} came again", provider);
         }
     }
 

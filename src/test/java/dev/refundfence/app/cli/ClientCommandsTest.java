@@ -22,12 +22,12 @@ class ClientCommandsTest {
     Path home;
 
     private FakeIntake intake;
-    private CommandHouse house;
+    private CommandFixture house;
 
     @BeforeEach
     void start() throws IOException {
         intake = FakeIntake.start();
-        house = CommandHouse.at(home, intake);
+        house = CommandFixture.at(home, intake);
     }
 
     @AfterEach

@@ -25,12 +25,12 @@ class SubmitTest {
     Path home;
 
     private FakeIntake intake;
-    private CommandHouse house;
+    private CommandFixture house;
 
     @BeforeEach
     void start() throws IOException {
         intake = FakeIntake.start();
-        house = CommandHouse.at(home, intake);
+        house = CommandFixture.at(home, intake);
     }
 
     @AfterEach

@@ -9,8 +9,8 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.store.OpenNumbers;
-import dev.refundfence.store.RefundNews;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.operations.Backlog;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -38,18 +38,18 @@ class MetricNamesTest {
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(refund\\.[a-z.]+)`");
     private static final Pattern SERIES = Pattern.compile("\\brefund_[a-z_]+");
 
-    private static final List<RefundNews> EVERYTHING = List.of(
-            new RefundNews.Asked(new AcceptAnswer.Conflict("a", "b")),
-            new RefundNews.ClaimAsked(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
-            new RefundNews.CallAsked(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
-            new RefundNews.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
-            new RefundNews.WriteAsked(WriteAnswer.SUPERSEDED),
-            new RefundNews.HeardLate(),
-            new RefundNews.TakenOver(),
-            new RefundNews.Observed("event", true),
-            new RefundNews.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
-            new RefundNews.Exceeded(),
-            new RefundNews.Swept());
+    private static final List<MetricEvent> EVERYTHING = List.of(
+            new MetricEvent.Asked(new AcceptAnswer.Conflict("a", "b")),
+            new MetricEvent.ClaimAsked(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
+            new MetricEvent.CallAsked(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
+            new MetricEvent.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
+            new MetricEvent.WriteAsked(WriteAnswer.SUPERSEDED),
+            new MetricEvent.HeardLate(),
+            new MetricEvent.TakenOver(),
+            new MetricEvent.Observed("event", true),
+            new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
+            new MetricEvent.Exceeded(),
+            new MetricEvent.Swept());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -57,14 +57,14 @@ class MetricNamesTest {
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
         EVERYTHING.forEach(metrics::hear);
-        OpenNumbers.Jobs jobs = new OpenNumbers.Jobs("ledger", RefundState.READY, 3, Duration.ofMinutes(2));
-        new OpenGauges(() -> new OpenNumbers(List.of(jobs), Map.of(), Map.of(), 0, 0), REGISTRY).read();
+        Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3, Duration.ofMinutes(2));
+        new OpenGauges(() -> new Backlog(List.of(jobs), Map.of(), Map.of(), 0, 0), REGISTRY).read();
     }
 
     @Test
     void every_kind_of_news_is_among_those_that_this_test_counts() {
-        assertThat(EVERYTHING.stream().<Class<?>>map(RefundNews::getClass))
-                .containsExactlyInAnyOrder(RefundNews.class.getPermittedSubclasses());
+        assertThat(EVERYTHING.stream().<Class<?>>map(MetricEvent::getClass))
+                .containsExactlyInAnyOrder(MetricEvent.class.getPermittedSubclasses());
     }
 
     @Test

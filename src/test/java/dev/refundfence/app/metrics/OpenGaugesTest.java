@@ -2,16 +2,16 @@ package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyEnd;
-import dev.refundfence.store.Events;
-import dev.refundfence.store.Reviews;
+import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.review.Reviews;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class OpenGaugesTest {
 
-    private static final Receipt.Heard HEARD = new Receipt.Heard("ok", null, "{}");
-    private static final Events.Teller LEDGER = new Events.Teller("ledger", "default", false);
+    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
+    private static final EvidenceInbox.Teller LEDGER = new EvidenceInbox.Teller("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
     private final OpenGauges gauges = new OpenGauges(scene.transactions, scene.registry);
@@ -76,9 +76,9 @@ class OpenGaugesTest {
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.AMOUNT_MISMATCH);
-        verified(failed(), new VerifyEnd.Confirmed(), "confirmed");
-        verified(failed(), new VerifyEnd.GivenUp(), "given-up");
-        verified(failed(), new VerifyEnd.PaidTwice(), "paid-twice");
+        verified(failed(), new VerifyDecision.Confirmed(), "confirmed");
+        verified(failed(), new VerifyDecision.GivenUp(), "given-up");
+        verified(failed(), new VerifyDecision.PaidTwice(), "paid-twice");
 
         gauges.read();
 
@@ -99,9 +99,9 @@ class OpenGaugesTest {
     }
 
     /** A success was told of a refund that failed, and a look-up ended so. */
-    private void verified(Fence failed, VerifyEnd end, String event) {
+    private void verified(Fence failed, VerifyDecision end, String event) {
         Fence fence = scene.contradicted(failed, new Succeeded("pr-" + event));
-        if (end instanceof VerifyEnd.Confirmed) {
+        if (end instanceof VerifyDecision.Confirmed) {
             scene.heard(fence, NextAction.RECONCILE, new Succeeded("pr-" + event));
         }
         scene.forced.write(fence, end);
@@ -110,7 +110,7 @@ class OpenGaugesTest {
     @Test
     void orphans_dead_events_and_pauses_are_shown() {
         scene.accepted();
-        new Events(scene.transactions)
+        new EvidenceInbox(scene.transactions)
                 .store(
                         LEDGER,
                         new ProviderEvent("e-1", ProviderEvent.About.NOBODY, order -> new Succeeded("pr-1"), HEARD));

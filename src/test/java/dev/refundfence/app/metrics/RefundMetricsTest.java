@@ -6,24 +6,24 @@ import static org.assertj.core.api.Assertions.within;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Seen;
-import dev.refundfence.store.Events;
-import dev.refundfence.store.Proposal;
-import dev.refundfence.store.Resolution;
-import dev.refundfence.store.ResolutionAnswer;
-import dev.refundfence.store.Resolutions;
-import dev.refundfence.store.Sweeps;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class RefundMetricsTest {
 
-    private static final Receipt.Heard HEARD = new Receipt.Heard("ok", null, "{}");
+    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
 
     private final RefundScene scene = new RefundScene();
 
@@ -136,9 +136,9 @@ class RefundMetricsTest {
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
-        new Events(scene.transactions)
+        new EvidenceInbox(scene.transactions)
                 .store(
-                        new Events.Teller("ledger", "default", false),
+                        new EvidenceInbox.Teller("ledger", "default", false),
                         new ProviderEvent("e-1", ProviderEvent.About.NOBODY, order -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))
@@ -168,8 +168,9 @@ class RefundMetricsTest {
         assertThat(scene.count("refund.returned")).isEqualTo(1);
     }
 
-    private static Seen seen(Fence fence, RefundState state) {
-        return new Seen(fence.jobId(), state, new Attempt(fence.attempt().number()));
+    private static ExpectedVersion seen(Fence fence, RefundState state) {
+        return new ExpectedVersion(
+                fence.jobId(), state, new Attempt(fence.attempt().number()));
     }
 
     @Test
@@ -207,7 +208,7 @@ class RefundMetricsTest {
 
     @Test
     void refund_that_the_sweep_woke_is_counted() {
-        new Sweeps(scene.transactions, provider -> "default").started();
+        new OverdueRefunds(scene.transactions, provider -> "default").started();
 
         assertThat(scene.count("refund.sweep.started")).isEqualTo(1);
     }

@@ -5,6 +5,7 @@ import dev.refundfence.app.SharedTables;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
@@ -12,22 +13,21 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.Receipt;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Calls;
-import dev.refundfence.store.Claims;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.Events;
 import dev.refundfence.store.ForcedWrites;
-import dev.refundfence.store.Lanes;
-import dev.refundfence.store.Payment;
-import dev.refundfence.store.Payments;
-import dev.refundfence.store.Refunds;
-import dev.refundfence.store.Transactions;
-import dev.refundfence.store.Writes;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.RefundQueries;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
@@ -49,18 +49,18 @@ public final class RefundScene {
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
-    private static final Receipt.Heard HEARD = new Receipt.Heard("ok", null, "{}");
+    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
 
     private final DelegatingDataSource database = new DelegatingDataSource(POOL);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final JdbcClient sql = SharedTables.SQL;
     public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
-    final Calls calls =
-            new Calls(transactions, provider -> LedgerGateway.CONTRACT, provider -> "default", HOLDER.lease());
-    final Writes writes = new Writes(transactions, "worker-1", provider -> LedgerGateway.CONTRACT);
+    final FencedCalls calls =
+            new FencedCalls(transactions, provider -> LedgerGateway.CONTRACT, provider -> "default", HOLDER.lease());
+    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerGateway.CONTRACT);
     final ForcedWrites forced = new ForcedWrites(writes);
-    private final Lanes lanes =
-            new Lanes(transactions, new Claims(transactions, HOLDER, provider -> "default"), Map.of("ledger", 1e6));
+    private final RateLimitedClaims lanes = new RateLimitedClaims(
+            transactions, new Claims(transactions, HOLDER, provider -> "default"), Map.of("ledger", 1e6));
 
     /** Begins with empty tables. */
     public RefundScene() {
@@ -81,7 +81,7 @@ public final class RefundScene {
     }
 
     AcceptAnswer ask(String name, String payment, long minor) {
-        return new Acceptances(transactions, provider -> LedgerGateway.CONTRACT)
+        return new RefundIntake(transactions, provider -> LedgerGateway.CONTRACT)
                 .accept(new RefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,
@@ -90,7 +90,7 @@ public final class RefundScene {
     }
 
     public RefundKey key(long jobId) {
-        return new Refunds(transactions).request(jobId).key();
+        return new RefundQueries(transactions).request(jobId).key();
     }
 
     ClaimAnswer claim(long jobId) {
@@ -102,15 +102,15 @@ public final class RefundScene {
     }
 
     void heard(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        calls.store(new Receipt(key(fence.jobId()), fence, kind, outcome, HEARD));
+        calls.store(new CallResult(key(fence.jobId()), fence, kind, outcome, HEARD));
     }
 
     /** A webhook tells that outcome of a closed refund, and a look-up has begun. */
     Fence contradicted(Fence closed, ProviderOutcome outcome) {
-        String key = new Refunds(transactions).find(key(closed.jobId())).providerKey();
-        new Events(transactions)
+        String key = new RefundQueries(transactions).find(key(closed.jobId())).providerKey();
+        new EvidenceInbox(transactions)
                 .store(
-                        new Events.Teller("ledger", "default", false),
+                        new EvidenceInbox.Teller("ledger", "default", false),
                         new ProviderEvent("e-" + key, new ProviderEvent.About(key, null), order -> outcome, HEARD));
         Fence fence = claimed(closed.jobId());
         begin(fence, NextAction.RECONCILE);

@@ -31,8 +31,8 @@ class AnyRequestTest {
         Optional<Path> python = PythonPackages.python("schemathesis", Files.readAllLines(file("requirements.txt")));
         assumeTrue(
                 python.isPresent(), "there is no python3 on the PATH: requests that nobody thought of were not tried");
-        try (OrdersHouse house = new OrdersHouse(DatabaseServer.shared())) {
-            OrdersCaller shop = house.as(OrdersHouse.SHOP);
+        try (IntakeFixture house = new IntakeFixture(DatabaseServer.shared())) {
+            OrdersCaller shop = house.as(IntakeFixture.SHOP);
             // The one that the document's examples name.
             shop.pay("pay-1001", 1_000_000_000);
 

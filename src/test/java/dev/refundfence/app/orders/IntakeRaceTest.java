@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 class IntakeRaceTest {
 
     private static final int ROUNDS = 10;
-    private static OrdersHouse house;
+    private static IntakeFixture house;
     private static OrdersCaller shop;
 
     @BeforeAll
     static void open() {
-        house = OrdersHouse.shared();
-        shop = house.as(OrdersHouse.SHOP);
+        house = IntakeFixture.shared();
+        shop = house.as(IntakeFixture.SHOP);
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IntakeTest {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static OrdersHouse house;
+    private static IntakeFixture house;
     private static OrdersCaller shop;
 
     private final String name = "n" + NUMBER.incrementAndGet();
@@ -28,8 +28,8 @@ class IntakeTest {
 
     @BeforeAll
     static void open() {
-        house = OrdersHouse.shared();
-        shop = house.as(OrdersHouse.SHOP);
+        house = IntakeFixture.shared();
+        shop = house.as(IntakeFixture.SHOP);
     }
 
     @Test
@@ -119,7 +119,7 @@ class IntakeTest {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
         assertThat(shop.pay(pay, 101).brief()).isEqualTo("409 payment_conflict");
-        OrdersCaller other = house.as(OrdersHouse.OTHER);
+        OrdersCaller other = house.as(IntakeFixture.OTHER);
         assertThat(other.pay(pay, 100).brief()).isEqualTo("409 payment_conflict");
         assertThat(other.put("/v1/payments/" + pay, OrdersCaller.paymentBody("its-own/" + pay, 101))
                         .status())
@@ -178,7 +178,7 @@ class IntakeTest {
     void caller_sees_its_own_refunds_and_nobody_elses() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        OrdersCaller other = house.as(OrdersHouse.OTHER);
+        OrdersCaller other = house.as(IntakeFixture.OTHER);
 
         assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
@@ -220,7 +220,8 @@ class IntakeTest {
         String search = "/v1/refunds?provider_refund_id=re_1";
 
         assertThat(shop.get(search).body().findValuesAsString("operation_key")).containsExactly(name);
-        assertThat(house.as(OrdersHouse.OTHER).get(search).body().path("items")).isEmpty();
+        assertThat(house.as(IntakeFixture.OTHER).get(search).body().path("items"))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -277,7 +278,7 @@ class IntakeTest {
 
     @Test
     void client_that_calls_too_often_waits_and_holds_up_nobody_else() {
-        OrdersCaller slow = house.as(OrdersHouse.SLOW);
+        OrdersCaller slow = house.as(IntakeFixture.SLOW);
         slow.get("/v1/refunds");
         slow.get("/v1/refunds");
 
@@ -290,7 +291,7 @@ class IntakeTest {
 
     @Test
     void client_that_calls_too_often_costs_the_others_no_write_of_the_database() {
-        OrdersCaller slow = house.as(OrdersHouse.SLOW);
+        OrdersCaller slow = house.as(IntakeFixture.SLOW);
         long before = house.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'");
 
         long refused = IntStream.range(0, 50)

@@ -15,13 +15,13 @@ import tools.jackson.databind.JsonNode;
 @Tag("service")
 class OrdersDocumentTest {
 
-    private static OrdersHouse house;
+    private static IntakeFixture house;
     private static JsonNode document;
 
     @BeforeAll
     static void open() {
-        house = OrdersHouse.shared();
-        document = house.as(OrdersHouse.SHOP).get("/v3/api-docs").body();
+        house = IntakeFixture.shared();
+        document = house.as(IntakeFixture.SHOP).get("/v3/api-docs").body();
     }
 
     @Test
@@ -41,7 +41,7 @@ class OrdersDocumentTest {
     void every_call_refuses_an_unknown_query_parameter_by_name() {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
-            Said said = OrdersCaller.send(house.as(OrdersHouse.SHOP)
+            Said said = OrdersCaller.send(house.as(IntakeFixture.SHOP)
                     .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}"));
 
             assertThat(said.brief()).isEqualTo("400 parameter_invalid");
@@ -70,7 +70,7 @@ class OrdersDocumentTest {
 
     @Test
     void examples_are_taken_and_answered_as_documented() {
-        OrdersCaller shop = house.as(OrdersHouse.SHOP);
+        OrdersCaller shop = house.as(IntakeFixture.SHOP);
         Said payment = shop.put("/v1/payments/pay-1001", example("/v1/payments/{paymentId}", "put"));
         Said refund = shop.post("/v1/refunds", "refund-7731", example("/v1/refunds", "post"));
 

@@ -2,22 +2,22 @@ package dev.refundfence.app.relay;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.SharedTables;
-import dev.refundfence.http.webhook.Courier;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
+import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.Acceptances;
-import dev.refundfence.store.Cancels;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.Outbox;
-import dev.refundfence.store.Payment;
-import dev.refundfence.store.Payments;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
 import java.util.List;
 import java.util.Map;
 import org.springframework.dao.CannotAcquireLockException;
@@ -39,7 +39,7 @@ final class OutboxScene implements AutoCloseable {
     }
 
     /** The relay of one more instance. */
-    Relay relay(Receiver receiver, Courier courier) {
+    Relay relay(Receiver receiver, WebhookSender courier) {
         return new Relay("refunds", receiver.webhook(), new OutboxSource(new Outbox(transactions)), courier);
     }
 
@@ -49,13 +49,13 @@ final class OutboxScene implements AutoCloseable {
                 .register(new Payment(
                         SHOP, "pay-" + key, new Payment.At("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        new Acceptances(transactions, provider -> LedgerGateway.CONTRACT)
+        new RefundIntake(transactions, provider -> LedgerGateway.CONTRACT)
                 .accept(new RefundRequest(
                         refund,
                         "pay-" + key,
                         new Money(1500, "TWD"),
                         new RefundRequest.Extras("Ann Lee wants it", 1, Map.of("mail", "ann@example.org"))));
-        new Cancels(transactions).cancel(refund);
+        new Cancellations(transactions).cancel(refund);
     }
 
     /** For each of so many refunds one more event, whose data is {@code {"job":7,"number":1}}. */

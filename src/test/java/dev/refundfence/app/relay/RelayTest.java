@@ -3,14 +3,14 @@ package dev.refundfence.app.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.refundfence.http.webhook.Courier;
-import dev.refundfence.http.webhook.HttpCourier;
+import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Receiver.Arrival;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
-import dev.refundfence.store.UndeliveredEvent;
-import dev.refundfence.store.UndeliveredEvents;
+import dev.refundfence.http.webhook.WebhookSender;
+import dev.refundfence.store.outbox.UndeliveredEvent;
+import dev.refundfence.store.outbox.UndeliveredEvents;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class RelayTest {
 
     private final OutboxScene scene = new OutboxScene();
-    private final Courier courier = new HttpCourier(Clock.systemUTC(), Courier.AT_MOST);
+    private final WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
     private Receiver receiver;
     private Relay relay;
 

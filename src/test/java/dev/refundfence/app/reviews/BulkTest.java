@@ -19,7 +19,7 @@ class BulkTest {
     private static final String PROPOSE = "/operator/v1/reviews/resolutions";
     private static final String APPROVE = "/operator/v1/resolutions/approve";
 
-    private final DeskHouse house = DeskHouse.shared();
+    private final ReviewApiFixture house = ReviewApiFixture.shared();
     private final String cause = "cause-" + UUID.randomUUID();
 
     @TempDir

@@ -23,11 +23,11 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @Tag("service")
 class DeskAccessTest {
 
-    private static DeskHouse house;
+    private static ReviewApiFixture house;
 
     @BeforeAll
     static void open() {
-        house = DeskHouse.shared();
+        house = ReviewApiFixture.shared();
     }
 
     /** Method and path of every mapping in this package, and of those under /operator anywhere else. */
@@ -40,7 +40,8 @@ class DeskAccessTest {
             for (var method : type.getDeclaredMethods()) {
                 RequestMapping mapping = findMergedAnnotation(method, RequestMapping.class);
                 String path = path(findMergedAnnotation(type, RequestMapping.class)) + path(mapping);
-                if (mapping != null && (type.getPackage() == Desk.class.getPackage() || path.startsWith("/operator"))) {
+                if (mapping != null
+                        && (type.getPackage() == ReviewService.class.getPackage() || path.startsWith("/operator"))) {
                     routes.add(Arguments.of(mapping.method()[0].name(), path.replaceAll("\\{\\w+}", "1")));
                 }
             }

@@ -21,11 +21,11 @@ class DeskTest {
 
     private static final String ID = "\"provider_refund_id\":\"pr-%s\"";
 
-    private static DeskHouse house;
+    private static ReviewApiFixture house;
 
     @BeforeAll
     static void open() {
-        house = new DeskHouse();
+        house = new ReviewApiFixture();
     }
 
     @AfterAll

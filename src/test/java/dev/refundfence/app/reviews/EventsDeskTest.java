@@ -18,11 +18,11 @@ class EventsDeskTest {
 
     private static final String REDRIVE = "/operator/v1/events/redrive";
 
-    private static DeskHouse house;
+    private static ReviewApiFixture house;
 
     @BeforeAll
     static void open() {
-        house = DeskHouse.shared();
+        house = ReviewApiFixture.shared();
     }
 
     @BeforeEach

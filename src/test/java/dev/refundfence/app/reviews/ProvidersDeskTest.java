@@ -19,11 +19,11 @@ class ProvidersDeskTest {
 
     private static final String LEDGER = "/operator/v1/providers/ledger";
 
-    private static DeskHouse house;
+    private static ReviewApiFixture house;
 
     @BeforeAll
     static void open() {
-        house = new DeskHouse();
+        house = new ReviewApiFixture();
     }
 
     @AfterAll

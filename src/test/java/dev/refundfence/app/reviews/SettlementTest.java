@@ -21,11 +21,11 @@ class SettlementTest {
 
     private static final String PATH = "/operator/v1/settlements/ledger";
 
-    private static DeskHouse house;
+    private static ReviewApiFixture house;
 
     @BeforeAll
     static void open() {
-        house = DeskHouse.shared();
+        house = ReviewApiFixture.shared();
     }
 
     @Test

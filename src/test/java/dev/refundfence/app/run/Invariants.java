@@ -5,8 +5,8 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.Books;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.BookAudit;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,7 +227,7 @@ final class Invariants {
     }
 
     private List<String> differences() {
-        return new Books(new Transactions(refunds))
+        return new BookAudit(new Transactions(refunds))
                 .differences().stream().map(Object::toString).toList();
     }
 }

@@ -1,11 +1,11 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.ProviderSwitch;
-import dev.refundfence.store.ServerIdentity;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ServerIdentity;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -39,7 +39,7 @@ record LostCommits(SchemaAccess schema) {
     /** An operator goes on with what there is. */
     void areAccepted() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
-            new ServerIdentity(new Transactions(pool)).adopt(new ProviderSwitch.By("ann", "the replica was behind"));
+            new ServerIdentity(new Transactions(pool)).adopt(new ProviderControl.By("ann", "the replica was behind"));
         }
     }
 

@@ -4,7 +4,7 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.cli.CommandHouse;
+import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
@@ -22,14 +22,14 @@ class OperateIT {
 
     private static Stack stack;
     private static Shop shop;
-    private static CommandHouse house;
+    private static CommandFixture house;
     private static Watch watch;
 
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
         shop = Shop.at(stack, stack.client().scope());
-        house = new CommandHouse(SharedStack.HOME, stack.addresses());
+        house = new CommandFixture(SharedStack.HOME, stack.addresses());
         watch = new Watch(stack);
     }
 

@@ -11,7 +11,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.Payment;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Cancellation;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;

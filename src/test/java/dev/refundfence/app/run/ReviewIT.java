@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandHouse;
+import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
@@ -31,13 +31,13 @@ class ReviewIT {
 
     private static Stack stack;
     private static Shop shop;
-    private static CommandHouse house;
+    private static CommandFixture house;
 
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
         shop = Shop.at(stack, SCOPE);
-        house = new CommandHouse(SharedStack.HOME, stack.addresses());
+        house = new CommandFixture(SharedStack.HOME, stack.addresses());
     }
 
     @AfterAll

@@ -10,13 +10,13 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.store.BookDifference;
-import dev.refundfence.store.Books;
-import dev.refundfence.store.DatabaseLogin;
-import dev.refundfence.store.Databases;
-import dev.refundfence.store.Payment;
-import dev.refundfence.store.Payments;
-import dev.refundfence.store.Transactions;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.BookDifference;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.contract.RefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -214,7 +214,7 @@ final class Shop implements AutoCloseable {
 
     /** Where our books contradict themselves. */
     List<BookDifference> differences() {
-        return new Books(new Transactions(pool)).differences();
+        return new BookAudit(new Transactions(pool)).differences();
     }
 
     /** What was heard about the refund, in the order of storing, as {@code event succeeded}. */

@@ -10,7 +10,7 @@ import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.store.ObservedApplication;
-import dev.refundfence.store.Payment;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;

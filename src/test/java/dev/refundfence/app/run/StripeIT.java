@@ -8,7 +8,7 @@ import dev.refundfence.app.stripe.StandInStripe.Trouble;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.Payment;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.cli.Batch;
-import dev.refundfence.app.cli.CommandHouse;
+import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -39,7 +39,7 @@ class SubmitIT {
 
     private Stack stack;
     private Shop shop;
-    private CommandHouse house;
+    private CommandFixture house;
 
     @BeforeEach
     void start() {
@@ -49,7 +49,7 @@ class SubmitIT {
                         .with("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "2000"),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
-        house = new CommandHouse(home, stack.addresses());
+        house = new CommandFixture(home, stack.addresses());
     }
 
     @AfterEach

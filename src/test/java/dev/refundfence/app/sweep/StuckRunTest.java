@@ -12,7 +12,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.Sweeps;
+import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
@@ -53,8 +53,8 @@ class StuckRunTest {
     private final long job = scene.sending().jobId();
     private final RefundKey key = scene.key(job);
     private final String queue = UUID.randomUUID().toString();
-    private final Sweep sweep =
-            new Sweep(new Sweeps(scene.transactions, provider -> "default"), client, Duration.ofMinutes(5), LEASE);
+    private final Sweep sweep = new Sweep(
+            new OverdueRefunds(scene.transactions, provider -> "default"), client, Duration.ofMinutes(5), LEASE);
 
     @BeforeAll
     static void connect() {

@@ -7,7 +7,7 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.Sweeps.Overdue;
+import dev.refundfence.store.operations.OverdueRefunds.Overdue;
 import io.grpc.Status;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowServiceException;

@@ -31,14 +31,14 @@ public record CallReport(Verdict verdict, String heard) {
         }
 
         /** Of a decision about a closed refund. */
-        public static Verdict of(VerifyEnd end) {
+        public static Verdict of(VerifyDecision end) {
             return switch (end) {
-                case VerifyEnd.Refuted r -> COMPLETE;
-                case VerifyEnd.Unconfirmed u -> RESCHEDULE;
-                case VerifyEnd.Bounced b -> FAIL;
-                case VerifyEnd.Confirmed c -> MANUAL_REVIEW;
-                case VerifyEnd.PaidTwice p -> MANUAL_REVIEW;
-                case VerifyEnd.GivenUp g -> MANUAL_REVIEW;
+                case VerifyDecision.Refuted r -> COMPLETE;
+                case VerifyDecision.Unconfirmed u -> RESCHEDULE;
+                case VerifyDecision.Bounced b -> FAIL;
+                case VerifyDecision.Confirmed c -> MANUAL_REVIEW;
+                case VerifyDecision.PaidTwice p -> MANUAL_REVIEW;
+                case VerifyDecision.GivenUp g -> MANUAL_REVIEW;
             };
         }
     }

@@ -119,10 +119,10 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
 
         /** Refuses a key that is too short to be unique, a negative life, and the life of a key that is not taken. */
         public KeyPromise {
-            PromiseCheck.atLeast("key-length", length, alphabet.shortest);
-            PromiseCheck.notNegative("key-life", life);
+            ContractValidation.atLeast("key-length", length, alphabet.shortest);
+            ContractValidation.notNegative("key-life", life);
             if (resend == Resend.NO_KEY) {
-                PromiseCheck.zero("key-life", life);
+                ContractValidation.zero("key-life", life);
             }
         }
 
@@ -160,11 +160,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
         /** Takes a copy. Refuses negative times, and numbers below one: a not-found that nobody heard must never count as one. */
         public LookupPromise {
             ways = List.copyOf(ways);
-            PromiseCheck.eachOnce("lookup-ways", ways);
-            PromiseCheck.notNegative("visibility-delay", visibilityDelay);
-            PromiseCheck.atLeast("not-found-times", notFoundTimes, 1);
-            PromiseCheck.notNegative("not-found-span", notFoundSpan);
-            PromiseCheck.atLeast("max-requests-per-lookup", maxRequests, 1);
+            ContractValidation.eachOnce("lookup-ways", ways);
+            ContractValidation.notNegative("visibility-delay", visibilityDelay);
+            ContractValidation.atLeast("not-found-times", notFoundTimes, 1);
+            ContractValidation.notNegative("not-found-span", notFoundSpan);
+            ContractValidation.atLeast("max-requests-per-lookup", maxRequests, 1);
         }
 
         /** Nothing can be asked, so there is nothing to wait for before asking. */
@@ -201,11 +201,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
         /** Takes a copy. Refuses negative times, and a schedule that would ask without a pause. */
         public Patience {
             polling = List.copyOf(polling);
-            PromiseCheck.notNegative("max-in-flight", maxInFlight);
-            PromiseCheck.notEmpty("polling", polling);
-            polling.forEach(delay -> PromiseCheck.positive("polling", delay));
-            PromiseCheck.notNegative("pending-for", pendingFor);
-            PromiseCheck.notNegative("unknown-for", unknownFor);
+            ContractValidation.notNegative("max-in-flight", maxInFlight);
+            ContractValidation.notEmpty("polling", polling);
+            polling.forEach(delay -> ContractValidation.positive("polling", delay));
+            ContractValidation.notNegative("pending-for", pendingFor);
+            ContractValidation.notNegative("unknown-for", unknownFor);
         }
 
         /** How long to wait before the next look-up of a pending refund after so many look-ups of it. */
@@ -225,9 +225,9 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
 
         /** Refuses what would mean for ever or never: a timeout or a rate that is not above zero. */
         public Wire {
-            PromiseCheck.positive("connect-timeout", connect);
-            PromiseCheck.positive("read-timeout", read);
-            PromiseCheck.rate("calls-per-second", callsPerSecond);
+            ContractValidation.positive("connect-timeout", connect);
+            ContractValidation.positive("read-timeout", read);
+            ContractValidation.rate("calls-per-second", callsPerSecond);
         }
     }
 
@@ -243,13 +243,13 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
             boolean webhookIsProof, Duration mayBounceFor, boolean partial, Map<String, Integer> exponents) {
 
         /** Nobody says when a success is final. */
-        public static final Duration FOR_EVER = PromiseCheck.LONGEST;
+        public static final Duration FOR_EVER = ContractValidation.LONGEST;
 
         /** Takes a copy. Refuses a negative time, and what is no currency or no exponent of one. */
         public Terms {
             exponents = Map.copyOf(exponents);
-            PromiseCheck.notNegative("may-bounce-for", mayBounceFor);
-            exponents.forEach(PromiseCheck::exponent);
+            ContractValidation.notNegative("may-bounce-for", mayBounceFor);
+            exponents.forEach(ContractValidation::exponent);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.refund;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.Receipt.Heard;
+import dev.refundfence.refund.CallResult.Heard;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -30,13 +30,13 @@ public final class RefundPolicy {
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
-    private final NotFounds notFounds;
+    private final AbsenceCheck notFounds;
 
     private RefundPolicy(RefundFacts facts, ProviderContract contract, Instant now) {
         this.facts = facts;
         this.contract = contract;
         this.now = now;
-        this.notFounds = new NotFounds(facts, contract.lookup());
+        this.notFounds = new AbsenceCheck(facts, contract.lookup());
     }
 
     /**

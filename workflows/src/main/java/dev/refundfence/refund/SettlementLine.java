@@ -1,10 +1,10 @@
 package dev.refundfence.refund;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.Receipt.Heard;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

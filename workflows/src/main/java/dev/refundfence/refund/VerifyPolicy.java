@@ -77,25 +77,25 @@ public final class VerifyPolicy {
     }
 
     /** What became of the look-up; {@code now} is the database's time. */
-    public static VerifyEnd decide(Closed closed, Told told, ProviderContract contract, Instant now) {
+    public static VerifyDecision decide(Closed closed, Told told, ProviderContract contract, Instant now) {
         return switch (closed.state()) {
             case SUCCEEDED -> {
                 // Before any bounce: the money of one came back and that of the other is gone, so the balance must not
                 // open.
                 if (hasMovedTwice(closed)) {
-                    yield new VerifyEnd.PaidTwice();
+                    yield new VerifyDecision.PaidTwice();
                 }
                 if (isStillAsBooked(closed, told)) {
-                    yield new VerifyEnd.Refuted();
+                    yield new VerifyDecision.Refuted();
                 }
                 Failed bounce = bounce(closed, told);
-                yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyEnd.Bounced(bounce.code());
+                yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyDecision.Bounced(bounce.code());
             }
             case FAILED -> {
                 if (hasEndedSince(told, contract)) {
-                    yield new VerifyEnd.Refuted();
+                    yield new VerifyDecision.Refuted();
                 }
-                yield hasMoved(told) ? new VerifyEnd.Confirmed() : unconfirmed(closed, contract, now);
+                yield hasMoved(told) ? new VerifyDecision.Confirmed() : unconfirmed(closed, contract, now);
             }
             // No claim verifies a refund in another state, so this answer has no write that it fits.
             case READY, RUNNING, MANUAL_REVIEW, RETURNED, CANCELLED -> unconfirmed(closed, contract, now);
@@ -149,10 +149,12 @@ public final class VerifyPolicy {
         return Stream.concat(Stream.of(told.heard()), told.proofs().stream()).toList();
     }
 
-    private static VerifyEnd unconfirmed(Closed closed, ProviderContract contract, Instant now) {
+    private static VerifyDecision unconfirmed(Closed closed, ProviderContract contract, Instant now) {
         ProviderContract.Patience patience = contract.patience();
         boolean usedUp =
                 closed.since() != null && Duration.between(closed.since(), now).compareTo(patience.unknownFor()) >= 0;
-        return usedUp ? new VerifyEnd.GivenUp() : new VerifyEnd.Unconfirmed(patience.pollAfter(closed.lookUps()));
+        return usedUp
+                ? new VerifyDecision.GivenUp()
+                : new VerifyDecision.Unconfirmed(patience.pollAfter(closed.lookUps()));
     }
 }

@@ -3,10 +3,10 @@ package dev.refundfence.workflow;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Words;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -43,7 +43,7 @@ final class OperatorView {
     private String next = "read the database";
 
     OperatorView(RefundOrder order) {
-        title = Words.line(RefundStarts.summary(order));
+        title = OperatorText.line(RefundStarts.summary(order));
     }
 
     RefundView now() {
@@ -87,11 +87,11 @@ final class OperatorView {
         String then = status.state() == RefundState.RUNNING
                 ? "take over from the claim that holds it"
                 : status.nextAction().word()
-                        + (status.reason() == null ? "" : " (" + Words.line(status.reason()) + ")");
+                        + (status.reason() == null ? "" : " (" + OperatorText.line(status.reason()) + ")");
         Instant at =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(time).truncatedTo(ChronoUnit.SECONDS);
-        rest(status, then + ", at " + at + " (in " + Words.time(time) + ") or when woken");
-        return "wait " + Words.time(time) + ", then " + then;
+        rest(status, then + ", at " + at + " (in " + OperatorText.time(time) + ") or when woken");
+        return "wait " + OperatorText.time(time) + ", then " + then;
     }
 
     void rest(RefundStatus status, String then) {
@@ -147,7 +147,7 @@ final class OperatorView {
                 "- asked: " + asked,
                 "- heard: " + heard,
                 "- decided: " + decided,
-                "- why: " + (now.reason() == null ? "-" : Words.line(now.reason())),
+                "- why: " + (now.reason() == null ? "-" : OperatorText.line(now.reason())),
                 "- next: " + next));
     }
 

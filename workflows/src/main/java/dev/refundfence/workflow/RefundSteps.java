@@ -1,9 +1,9 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.Words;
 import dev.refundfence.workflow.contract.CallLimits;
 import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
@@ -62,7 +62,7 @@ final class RefundSteps {
                 .setTaskQueue(TaskQueues.gate(refund.provider()))
                 // Eager dispatch would go around the queue's rate.
                 .setDisableEagerExecution(true)
-                .setPriority(GateTurn.of(refund, scope.value()))
+                .setPriority(GatePriority.of(refund, scope.value()))
                 .build();
         return Workflow.newActivityStub(GateActivity.class, gate);
     }
@@ -72,7 +72,7 @@ final class RefundSteps {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(STEP)
                 .setRetryOptions(UNTIL_THE_DATABASE_IS_BACK)
-                .setSummary(Words.line(summary));
+                .setSummary(OperatorText.line(summary));
     }
 
     private static RefundActivities local(String summary, Duration limit, RetryOptions retries) {
@@ -82,7 +82,7 @@ final class RefundSteps {
                         .setStartToCloseTimeout(limit)
                         .setRetryOptions(retries)
                         .setLocalRetryThreshold(LONGEST_LOCAL_WAIT)
-                        .setSummary(Words.line(summary))
+                        .setSummary(OperatorText.line(summary))
                         .build());
     }
 
@@ -90,8 +90,9 @@ final class RefundSteps {
     static void await(Duration atMost, String summary, Supplier<Boolean> condition) {
         CompletablePromise<Boolean> over = Workflow.newPromise();
         CancellationScope timer = Workflow.newCancellationScope(() -> {
-            TimerOptions options =
-                    TimerOptions.newBuilder().setSummary(Words.line(summary)).build();
+            TimerOptions options = TimerOptions.newBuilder()
+                    .setSummary(OperatorText.line(summary))
+                    .build();
             over.completeFrom(Workflow.newTimer(atMost, options).handle((nothing, cancelled) -> true));
         });
         timer.run();

@@ -9,12 +9,12 @@ import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.VerifyEnd.Bounced;
-import dev.refundfence.refund.VerifyEnd.Confirmed;
-import dev.refundfence.refund.VerifyEnd.GivenUp;
-import dev.refundfence.refund.VerifyEnd.PaidTwice;
-import dev.refundfence.refund.VerifyEnd.Refuted;
-import dev.refundfence.refund.VerifyEnd.Unconfirmed;
+import dev.refundfence.refund.VerifyDecision.Bounced;
+import dev.refundfence.refund.VerifyDecision.Confirmed;
+import dev.refundfence.refund.VerifyDecision.GivenUp;
+import dev.refundfence.refund.VerifyDecision.PaidTwice;
+import dev.refundfence.refund.VerifyDecision.Refuted;
+import dev.refundfence.refund.VerifyDecision.Unconfirmed;
 import dev.refundfence.refund.VerifyPolicy.Closed;
 import dev.refundfence.refund.VerifyPolicy.Told;
 import java.time.Instant;
@@ -118,7 +118,7 @@ class VerifyPolicyTest {
                 .isInstanceOf(Unconfirmed.class);
     }
 
-    private static VerifyEnd failedSince(ProviderOutcome hint, ProviderContract contract) {
+    private static VerifyDecision failedSince(ProviderOutcome hint, ProviderContract contract) {
         Closed failed = new Closed(RefundState.FAILED, null, 1, TOLD_AT, List.of());
         return VerifyPolicy.decide(failed, new Told(BOUNCE, List.of(), List.of(hint)), contract, SOON);
     }
@@ -144,12 +144,12 @@ class VerifyPolicyTest {
                 .isInstanceOf(Unconfirmed.class);
     }
 
-    private static VerifyEnd decide(RefundState closedAs, ProviderOutcome heard, ProviderOutcome... proofs) {
+    private static VerifyDecision decide(RefundState closedAs, ProviderOutcome heard, ProviderOutcome... proofs) {
         Closed closed = new Closed(closedAs, closedAs == RefundState.SUCCEEDED ? "re_1" : null, 1, TOLD_AT, List.of());
         return VerifyPolicy.decide(closed, new Told(heard, List.of(proofs), List.of()), Contracts.USUAL, SOON);
     }
 
-    private static VerifyEnd unconfirmed(int lookUps, Instant now) {
+    private static VerifyDecision unconfirmed(int lookUps, Instant now) {
         Closed closed = new Closed(RefundState.SUCCEEDED, "re_1", lookUps, TOLD_AT, List.of("re_1"));
         return VerifyPolicy.decide(
                 closed, new Told(new Unknown("timeout"), List.of(), List.of()), Contracts.USUAL, now);
@@ -163,6 +163,6 @@ class VerifyPolicyTest {
                 List.of(),
                 List.of(ProviderEvent.CHANGED, new ProviderOutcome.Failed("re_1", "closed")));
         assertThat(VerifyPolicy.decide(booked, told, ProviderContract.SILENT, Story.START))
-                .isInstanceOf(VerifyEnd.Unconfirmed.class);
+                .isInstanceOf(VerifyDecision.Unconfirmed.class);
     }
 }

@@ -1,11 +1,11 @@
 package dev.refundfence.provider.ledger;
 
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
+import dev.refundfence.provider.HttpResult.NotDeparted;
+import dev.refundfence.provider.HttpResult.Unanswered;
 import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
-import dev.refundfence.provider.WireAnswer.NotDeparted;
-import dev.refundfence.provider.WireAnswer.Unanswered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
@@ -62,11 +62,11 @@ final class LedgerAnswers {
         this.asked = asked;
     }
 
-    static ProviderReply toSend(CallOrder order, WireAnswer answer) {
+    static ProviderReply toSend(CallOrder order, HttpResult answer) {
         return new LedgerAnswers(order, NextAction.SEND).read(answer);
     }
 
-    static ProviderReply toLookUp(CallOrder order, WireAnswer answer) {
+    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
         return new LedgerAnswers(order, NextAction.RECONCILE).read(answer);
     }
 
@@ -75,7 +75,7 @@ final class LedgerAnswers {
         return new LedgerAnswers(order, NextAction.RECONCILE).ofEntry(event);
     }
 
-    private ProviderReply read(WireAnswer answer) {
+    private ProviderReply read(HttpResult answer) {
         return switch (answer) {
             case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
             case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);

@@ -1,10 +1,10 @@
 package dev.refundfence.provider.ledger;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.refundfence.provider.OneRequest;
+import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer;
+import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -28,7 +28,7 @@ public final class LedgerGateway implements ProviderGateway {
 
     private final LedgerSettings settings;
     private final ProviderContract contract;
-    private final OneRequest wire;
+    private final SingleAttemptHttpClient wire;
 
     /** A gateway with its own connections, and the contract that the ledger keeps. */
     public LedgerGateway(LedgerSettings settings) {
@@ -39,7 +39,7 @@ public final class LedgerGateway implements ProviderGateway {
     public LedgerGateway(LedgerSettings settings, UnaryOperator<ProviderContract> agreement) {
         this.settings = settings;
         this.contract = agreement.apply(LedgerContract.with(settings));
-        this.wire = new OneRequest(settings.connectTimeout(), settings.readTimeout());
+        this.wire = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
     }
 
     @Override
@@ -109,7 +109,7 @@ public final class LedgerGateway implements ProviderGateway {
         };
     }
 
-    private WireAnswer ask(URI what) {
+    private HttpResult ask(URI what) {
         return wire.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
     }
 

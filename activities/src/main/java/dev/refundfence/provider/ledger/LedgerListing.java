@@ -1,15 +1,15 @@
 package dev.refundfence.provider.ledger;
 
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ListedRefund;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt.Heard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class LedgerListing {
 
     private final CallOrder order;
-    private final Function<Optional<String>, WireAnswer> page;
+    private final Function<Optional<String>, HttpResult> page;
 
     /** {@code page}: asks for the page that follows a cursor, or for the first one. */
-    LedgerListing(CallOrder order, Function<Optional<String>, WireAnswer> page) {
+    LedgerListing(CallOrder order, Function<Optional<String>, HttpResult> page) {
         this.order = order;
         this.page = page;
     }
@@ -37,7 +37,7 @@ final class LedgerListing {
         Optional<String> cursor = Optional.empty();
         Heard heard = null;
         for (int request = 0; request < requests; request++) {
-            WireAnswer answer = page.apply(cursor);
+            HttpResult answer = page.apply(cursor);
             if (!(answer instanceof Answered told) || told.status() != 200) {
                 return LedgerAnswers.toLookUp(order, answer);
             }

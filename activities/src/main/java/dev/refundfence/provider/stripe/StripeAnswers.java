@@ -1,11 +1,11 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
+import dev.refundfence.provider.HttpResult.NotDeparted;
+import dev.refundfence.provider.HttpResult.Unanswered;
 import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
-import dev.refundfence.provider.WireAnswer.NotDeparted;
-import dev.refundfence.provider.WireAnswer.Unanswered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
@@ -49,11 +49,11 @@ final class StripeAnswers {
         this.asked = asked;
     }
 
-    static ProviderReply toSend(CallOrder order, WireAnswer answer) {
+    static ProviderReply toSend(CallOrder order, HttpResult answer) {
         return new StripeAnswers(order, NextAction.SEND).read(answer);
     }
 
-    static ProviderReply toLookUp(CallOrder order, WireAnswer answer) {
+    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
         return new StripeAnswers(order, NextAction.RECONCILE).read(answer);
     }
 
@@ -62,7 +62,7 @@ final class StripeAnswers {
         return new StripeAnswers(order, NextAction.RECONCILE).ofEntry(refund);
     }
 
-    private ProviderReply read(WireAnswer answer) {
+    private ProviderReply read(HttpResult answer) {
         return switch (answer) {
             case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
             case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);

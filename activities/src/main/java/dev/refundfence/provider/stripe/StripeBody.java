@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.refund.Receipt.Heard;
+import dev.refundfence.refund.CallResult.Heard;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ListedRefund;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt.Heard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +25,10 @@ final class StripeListing {
     private static final String LISTED = "listed";
 
     private final CallOrder order;
-    private final Function<Optional<String>, WireAnswer> page;
+    private final Function<Optional<String>, HttpResult> page;
 
     /** {@code page}: asks for the page that follows a refund's id, or for the first one. */
-    StripeListing(CallOrder order, Function<Optional<String>, WireAnswer> page) {
+    StripeListing(CallOrder order, Function<Optional<String>, HttpResult> page) {
         this.order = order;
         this.page = page;
     }
@@ -41,7 +41,7 @@ final class StripeListing {
             Optional<String> last = seen.isEmpty()
                     ? Optional.empty()
                     : Optional.of(seen.getLast().id());
-            WireAnswer answer = page.apply(last);
+            HttpResult answer = page.apply(last);
             if (!(answer instanceof Answered told) || told.status() != 200) {
                 return StripeAnswers.toLookUp(order, answer);
             }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.provider.WireAnswer.Answered;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ReviewReason;

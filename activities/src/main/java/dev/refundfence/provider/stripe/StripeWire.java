@@ -7,8 +7,8 @@ import com.stripe.net.ApiResource.RequestMethod;
 import com.stripe.net.HttpClient;
 import com.stripe.net.RawRequestOptions;
 import com.stripe.net.StripeResponse;
-import dev.refundfence.provider.OneRequest;
-import dev.refundfence.provider.WireAnswer;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Stripe's library over our own wire. The library makes the request; {@link OneRequest} sends it, at most once. The client for HTTP that the
+ * Stripe's library over our own wire. The library makes the request; {@link SingleAttemptHttpClient} sends it, at most once. The client for HTTP that the
  * library would use repeats a POST whose connection closed without an answer, and no setting of the library stops that.
  */
 final class StripeWire {
@@ -27,7 +27,8 @@ final class StripeWire {
     private final StripeClient stripe;
 
     StripeWire(StripeSettings settings) {
-        OneRequest wire = new OneRequest(settings.connectTimeout(), settings.readTimeout(), MAX_BODY_BYTES);
+        SingleAttemptHttpClient wire =
+                new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout(), MAX_BODY_BYTES);
         stripe = StripeClient.builder()
                 .setApiBase(settings.baseUrl().toString())
                 .setApiKey(settings.apiKey())
@@ -37,7 +38,7 @@ final class StripeWire {
                 .build();
     }
 
-    WireAnswer post(String path, StripeRequest request, String idempotencyKey) {
+    HttpResult post(String path, StripeRequest request, String idempotencyKey) {
         return exchange(
                 RequestMethod.POST,
                 path,
@@ -47,11 +48,11 @@ final class StripeWire {
                         .setAdditionalHeaders(Map.of("Stripe-Version", request.version())));
     }
 
-    WireAnswer get(String path) {
+    HttpResult get(String path) {
         return exchange(RequestMethod.GET, path, "", RawRequestOptions.builder());
     }
 
-    private WireAnswer exchange(
+    private HttpResult exchange(
             RequestMethod method, String path, String body, RawRequestOptions.RawRequestOptionsBuilder options) {
         try {
             stripe.rawRequest(method, path, body, options.build());
@@ -71,9 +72,9 @@ final class StripeWire {
 
         private static final long serialVersionUID = 1L;
 
-        private final transient WireAnswer answer;
+        private final transient HttpResult answer;
 
-        Told(WireAnswer answer) {
+        Told(HttpResult answer) {
             super("answered");
             this.answer = answer;
         }
@@ -85,9 +86,9 @@ final class StripeWire {
         // It tells how long the request before took, and with it which one that was.
         private static final Set<String> NOT_SENT = Set.of("x-stripe-client-telemetry");
 
-        private final OneRequest wire;
+        private final SingleAttemptHttpClient wire;
 
-        OneTry(OneRequest wire) {
+        OneTry(SingleAttemptHttpClient wire) {
             this.wire = wire;
         }
 

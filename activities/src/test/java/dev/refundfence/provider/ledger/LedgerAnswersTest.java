@@ -6,11 +6,11 @@ import static dev.refundfence.provider.ledger.LedgerOrders.order;
 import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
+import dev.refundfence.provider.HttpResult.NotDeparted;
+import dev.refundfence.provider.HttpResult.Unanswered;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
-import dev.refundfence.provider.WireAnswer.NotDeparted;
-import dev.refundfence.provider.WireAnswer.Unanswered;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -40,7 +40,7 @@ class LedgerAnswersTest {
         return LedgerAnswers.toLookUp(order(null), answered(status, body)).outcome();
     }
 
-    private static WireAnswer answered(int status, String body) {
+    private static HttpResult answered(int status, String body) {
         return new Answered(status, null, body);
     }
 
@@ -194,7 +194,7 @@ class LedgerAnswersTest {
 
     @Test
     void too_many_requests_were_not_sent_and_say_when_to_come_again() {
-        WireAnswer answer = new Answered(429, Duration.ofSeconds(7), problem(429, "rate_limited"));
+        HttpResult answer = new Answered(429, Duration.ofSeconds(7), problem(429, "rate_limited"));
 
         assertThat(LedgerAnswers.toSend(order(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));

@@ -3,13 +3,14 @@ package dev.refundfence.provider.paper;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Answered;
+import dev.refundfence.provider.HttpResult.NotDeparted;
+import dev.refundfence.provider.HttpResult.Unanswered;
 import dev.refundfence.provider.ProviderReply;
 import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.provider.WireAnswer;
-import dev.refundfence.provider.WireAnswer.Answered;
-import dev.refundfence.provider.WireAnswer.NotDeparted;
-import dev.refundfence.provider.WireAnswer.Unanswered;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Heard;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -19,7 +20,6 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.Receipt.Heard;
 import java.io.IOException;
 
 /** What is written on the paper that comes back. */
@@ -29,16 +29,16 @@ final class PaperAnswers {
 
     private PaperAnswers() {}
 
-    static ProviderReply toSend(CallOrder order, WireAnswer answer) {
+    static ProviderReply toSend(CallOrder order, HttpResult answer) {
         return read(order, answer, "refused", new Declined("refused"));
     }
 
-    static ProviderReply toLookUp(CallOrder order, WireAnswer answer) {
+    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
         return read(order, answer, "no such slip", new NotFound("by our reference"));
     }
 
     /** {@code word}: the one answer without a refund that means something to this request, and what. */
-    private static ProviderReply read(CallOrder order, WireAnswer answer, String word, ProviderOutcome meaning) {
+    private static ProviderReply read(CallOrder order, HttpResult answer, String word, ProviderOutcome meaning) {
         return switch (answer) {
             case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
             case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);

@@ -1,10 +1,10 @@
 package dev.refundfence.provider.paper;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.refundfence.provider.OneRequest;
+import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer;
+import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -15,11 +15,11 @@ import java.nio.charset.StandardCharsets;
 final class PaperGateway implements ProviderGateway {
 
     private final PaperSettings settings;
-    private final OneRequest wire;
+    private final SingleAttemptHttpClient wire;
 
     PaperGateway(PaperSettings settings) {
         this.settings = settings;
-        this.wire = new OneRequest(settings.connectTimeout(), settings.readTimeout());
+        this.wire = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
     }
 
     @Override
@@ -53,7 +53,7 @@ final class PaperGateway implements ProviderGateway {
         return PaperAnswers.toLookUp(order, exchange("GET", "/refunds/" + order.providerKey(), ""));
     }
 
-    private WireAnswer exchange(String method, String path, String body) {
+    private HttpResult exchange(String method, String path, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(settings.baseUrl().resolve(path))
                 .header("Authorization", "Bearer " + settings.password());
         return wire.exchange(request, method, body.getBytes(StandardCharsets.UTF_8));

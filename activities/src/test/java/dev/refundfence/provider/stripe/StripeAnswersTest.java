@@ -5,8 +5,8 @@ import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer.Answered;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;

@@ -6,8 +6,8 @@ import static dev.refundfence.provider.stripe.StripeOrders.page;
 import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.WireAnswer.Answered;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.NotFound;

@@ -1,7 +1,7 @@
 package dev.refundfence.http.webhook;
 
-import dev.refundfence.http.webhook.Courier.Arrived;
-import dev.refundfence.http.webhook.Courier.Failed;
+import dev.refundfence.http.webhook.WebhookSender.Arrived;
+import dev.refundfence.http.webhook.WebhookSender.Failed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +20,17 @@ public final class Relay {
      * How long an event that was taken is kept from the other relays. A page is sent all at once, so one try is all that it must outlast,
      * with the waiting for a thread and a connection around it. A relay that dies costs no more than this.
      */
-    public static final Duration HOLD = Courier.AT_MOST.multipliedBy(3);
+    public static final Duration HOLD = WebhookSender.AT_MOST.multipliedBy(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
     private final String receiver;
     private final Webhook webhook;
     private final EventSource events;
-    private final Courier courier;
+    private final WebhookSender courier;
 
     /** {@code receiver}: its name in logs. */
-    public Relay(String receiver, Webhook webhook, EventSource events, Courier courier) {
+    public Relay(String receiver, Webhook webhook, EventSource events, WebhookSender courier) {
         this.receiver = receiver;
         this.webhook = webhook;
         this.events = events;

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.fault;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Changed;
@@ -48,7 +48,7 @@ class FaultsController {
 
     @PutMapping
     FaultPlan.Shown set(HttpServletRequest request) {
-        return plan.replace(Calls.readBody(request, PlanBody.class));
+        return plan.replace(RequestReader.readBody(request, PlanBody.class));
     }
 
     @GetMapping
@@ -65,7 +65,7 @@ class FaultsController {
 
     @PostMapping("/turns")
     Turned turn(HttpServletRequest request) {
-        TurnBody body = Calls.readBody(request, TurnBody.class);
+        TurnBody body = RequestReader.readBody(request, TurnBody.class);
         EntryKey refund = new EntryKey(body.scope(), body.txId());
         Changed changed = switch (body.turn()) {
             case "ok" -> book.finish(refund, Ending.OK);

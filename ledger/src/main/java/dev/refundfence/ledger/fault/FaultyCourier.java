@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.webhook.Courier;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.Webhook;
+import dev.refundfence.http.webhook.WebhookSender;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Primary;
@@ -14,14 +14,14 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 @Primary
 @Profile({"dev", "test"})
-class FaultyCourier implements Courier {
+class FaultyCourier implements WebhookSender {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Courier real;
+    private final WebhookSender real;
     private final Telling telling;
 
-    FaultyCourier(@Qualifier("courier") Courier real, Telling telling) {
+    FaultyCourier(@Qualifier("courier") WebhookSender real, Telling telling) {
         this.real = real;
         this.telling = telling;
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.webhook.Courier;
+import dev.refundfence.http.webhook.WebhookSender;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +41,7 @@ class Telling {
     void awaitArrival(String key) {
         CountDownLatch waiting = awaited.get(key);
         if (waiting != null) {
-            Pause.until(() -> waiting.await(Courier.AT_MOST.toMillis(), TimeUnit.MILLISECONDS));
+            Pause.until(() -> waiting.await(WebhookSender.AT_MOST.toMillis(), TimeUnit.MILLISECONDS));
             // Not before: who arrives meanwhile must find it.
             awaited.remove(key, waiting);
         }

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.http;
 
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Booked;
@@ -28,11 +28,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1")
 class BookController {
 
-    private final Calls calls;
+    private final RequestReader calls;
     private final Book book;
     private final Executions executions;
 
-    BookController(Calls calls, Book book, ObjectProvider<Executions> chosen) {
+    BookController(RequestReader calls, Book book, ObjectProvider<Executions> chosen) {
         this.calls = calls;
         this.book = book;
         // Long work exists only where somebody asks for it.
@@ -50,7 +50,7 @@ class BookController {
 
     @PostMapping("/debits")
     Answer debit(HttpServletRequest request, HttpServletResponse response) {
-        Calls.KeyedCall<DebitBody> call = calls.readKeyed(request, DebitBody.class);
+        RequestReader.KeyedCall<DebitBody> call = calls.readKeyed(request, DebitBody.class);
         DebitBody body = call.body();
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
         return book(new Order.Debit(new EntryKey(call.scope(), call.key()), movement), response);
@@ -58,7 +58,7 @@ class BookController {
 
     @PostMapping("/refunds")
     Answer refund(HttpServletRequest request, HttpServletResponse response) {
-        Calls.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
+        RequestReader.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
         RefundBody body = call.body();
         String refTx = Names.inBody("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
@@ -67,7 +67,7 @@ class BookController {
 
     @PostMapping("/settlements")
     Answer settlement(HttpServletRequest request, HttpServletResponse response) {
-        Calls.KeyedCall<SettlementBody> call = calls.readKeyed(request, SettlementBody.class);
+        RequestReader.KeyedCall<SettlementBody> call = calls.readKeyed(request, SettlementBody.class);
         String refTx = Names.inBody("ref_tx", call.body().refTx());
         return book(new Order.Settlement(new EntryKey(call.scope(), call.key()), refTx), response);
     }

@@ -1,9 +1,9 @@
 package dev.refundfence.ledger.http;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
@@ -24,10 +24,10 @@ class LookUpController {
     private static final int MAX_PAGE = 500;
     private static final String DEFAULT_PAGE = "100";
 
-    private final Calls calls;
+    private final RequestReader calls;
     private final Book book;
 
-    LookUpController(Calls calls, Book book) {
+    LookUpController(RequestReader calls, Book book) {
         this.calls = calls;
         this.book = book;
     }

@@ -1,9 +1,9 @@
 package dev.refundfence.ledger.http;
 
 import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Opened;
 import dev.refundfence.ledger.book.Opening;
 import dev.refundfence.ledger.book.Wallet;
@@ -22,10 +22,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1/wallets")
 class WalletsController {
 
-    private final Calls calls;
+    private final RequestReader calls;
     private final Wallets wallets;
 
-    WalletsController(Calls calls, Wallets wallets) {
+    WalletsController(RequestReader calls, Wallets wallets) {
         this.calls = calls;
         this.wallets = wallets;
     }
@@ -35,7 +35,7 @@ class WalletsController {
 
     @PostMapping
     ResponseEntity<Wallet> open(HttpServletRequest request) {
-        Calls.Call<OpeningBody> call = calls.read(request, OpeningBody.class);
+        RequestReader.Call<OpeningBody> call = calls.read(request, OpeningBody.class);
         OpeningBody body = call.body();
         String account = Names.inBody("account_id", body.accountId());
         return switch (wallets.open(new Opening(call.scope(), account, body.currency(), body.balanceMinor()))) {

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.http.webhook.Courier;
+import dev.refundfence.http.webhook.WebhookSender;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class TellingTest {
             Thread.onSpinWait();
         }
         telling.arrived("refund-1");
-        Duration wellBefore = Courier.AT_MOST.dividedBy(2);
+        Duration wellBefore = WebhookSender.AT_MOST.dividedBy(2);
         assertThat(reply.join(wellBefore)).isTrue();
     }
 }

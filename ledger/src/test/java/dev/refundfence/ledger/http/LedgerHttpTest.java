@@ -2,7 +2,7 @@ package dev.refundfence.ledger.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.http.Calls;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller.Reply;
 import java.util.List;
@@ -143,7 +143,10 @@ class LedgerHttpTest {
     @Test
     void body_of_exactly_the_limit_is_taken() {
         String body = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
-        assertThat(caller.post("/ledger/v1/debits", "pay-1", body + " ".repeat(Calls.MAX_BODY_BYTES - body.length()))
+        assertThat(caller.post(
+                                "/ledger/v1/debits",
+                                "pay-1",
+                                body + " ".repeat(RequestReader.MAX_BODY_BYTES - body.length()))
                         .status())
                 .isEqualTo(200);
     }

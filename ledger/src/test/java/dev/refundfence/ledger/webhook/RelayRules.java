@@ -2,11 +2,11 @@ package dev.refundfence.ledger.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.http.webhook.Courier;
 import dev.refundfence.http.webhook.DueEvent;
-import dev.refundfence.http.webhook.HttpCourier;
+import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
+import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class RelayRules {
 
     private final TestLedger ledger;
-    private final Courier courier = new HttpCourier(Clock.systemUTC(), Courier.AT_MOST);
+    private final WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
     private Caller caller;
     private EventRows rows;
     private Receiver receiver;
@@ -52,7 +52,7 @@ abstract class RelayRules {
         receiver.close();
     }
 
-    private Relay relay(Courier by) {
+    private Relay relay(WebhookSender by) {
         return new Relay(caller.scope(), receiver.webhook(), ledger.events().of(caller.scope()), by);
     }
 
@@ -149,7 +149,7 @@ abstract class RelayRules {
         refunds(1);
         CompletableFuture<Void> end = new CompletableFuture<>();
         receiver.manner = Receiver.after(end);
-        relay(new HttpCourier(Clock.systemUTC(), Duration.ofSeconds(1))).round();
+        relay(new HttpWebhookSender(Clock.systemUTC(), Duration.ofSeconds(1))).round();
         assertThat(rows.states()).containsExactly("put off 1 no answer within 1 s");
         end.complete(null);
         rows.makeDue();
@@ -178,8 +178,8 @@ abstract class RelayRules {
     void two_relays_share_a_backlog_and_neither_sends_what_the_other_is_sending() throws Exception {
         refunds(Relay.PAGE + 5);
         CompletableFuture<Void> sent = new CompletableFuture<>();
-        Courier waits = (webhook, event) -> {
-            Courier.Tried tried = courier.send(webhook, event);
+        WebhookSender waits = (webhook, event) -> {
+            WebhookSender.Tried tried = courier.send(webhook, event);
             sent.join();
             return tried;
         };

@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
-import dev.refundfence.http.Calls;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestReader;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
@@ -21,8 +21,9 @@ sealed interface Line {
         try {
             Order order = reading.get();
             String fault = order.fault();
-            if (fault == null && order.call().body().getBytes(StandardCharsets.UTF_8).length > Calls.MAX_BODY_BYTES) {
-                fault = "it is too long: a request has at most " + Calls.MAX_BODY_BYTES
+            if (fault == null
+                    && order.call().body().getBytes(StandardCharsets.UTF_8).length > RequestReader.MAX_BODY_BYTES) {
+                fault = "it is too long: a request has at most " + RequestReader.MAX_BODY_BYTES
                         + " bytes; shorten its metadata";
             }
             return fault == null ? new Good(number, order) : new Bad(number, fault);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.files.BoundedReader;
-import dev.refundfence.http.Calls;
+import dev.refundfence.http.RequestReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,7 +116,7 @@ class CheckTest {
 
     @Test
     void line_that_no_request_can_carry_is_found_before_anything_is_sent() throws IOException {
-        String labels = "x".repeat(Calls.MAX_BODY_BYTES);
+        String labels = "x".repeat(RequestReader.MAX_BODY_BYTES);
 
         assertThat(check("""
                 {"operation_key": "r-1", "payment_id": "pay-1", "amount_minor": 5, "currency": "EUR", "metadata": {"a": "%s"}}

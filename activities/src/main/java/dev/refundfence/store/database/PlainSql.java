@@ -1,0 +1,113 @@
+package dev.refundfence.store.database;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Table;
+import org.jooq.TableRecord;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the statements that every refund needs as plain JDBC, in the caller's transaction: rendering them with jOOQ took a quarter of the
+ * application's processor time. Failures are jOOQ's {@code DataAccessException}, as for every other statement.
+ */
+public final class PlainSql {
+    private PlainSql() {}
+
+    /** Reads a result that stands on its first row. */
+    public interface Rows<T> {
+        /** May move on to further rows. */
+        T read(ResultSet rows) throws SQLException;
+    }
+
+    /** Null if there is no row. */
+    public static <T> @Nullable T query(DSLContext sql, String text, Rows<T> reader, @Nullable Object... values) {
+        try (PreparedStatement statement = connection(sql).prepareStatement(text);
+                ResultSet rows = bind(statement, values).executeQuery()) {
+            return rows.next() ? reader.read(rows) : null;
+        } catch (SQLException e) {
+            throw new DataAccessException(text, e);
+        }
+    }
+
+    /** Returns the number of matched rows. */
+    public static int execute(DSLContext sql, String text, @Nullable Object... values) {
+        try (PreparedStatement statement = connection(sql).prepareStatement(text)) {
+            return bind(statement, values).executeUpdate();
+        } catch (SQLException e) {
+            throw new DataAccessException(text, e);
+        }
+    }
+
+    /** Returns the new row's number. */
+    public static long insert(DSLContext sql, String text, @Nullable Object... values) {
+        try (PreparedStatement statement = connection(sql).prepareStatement(text, Statement.RETURN_GENERATED_KEYS)) {
+            bind(statement, values).executeUpdate();
+
+            ResultSet key = statement.getGeneratedKeys();
+            key.next();
+            return key.getLong(1);
+        } catch (SQLException e) {
+            throw new DataAccessException(text, e);
+        }
+    }
+
+    /** The SET clause for the columns that were set; adds their values to {@code values}. */
+    public static String assignments(TableRecord<?> row, List<@Nullable Object> values) {
+        StringJoiner columns = new StringJoiner(" = ?, ", " SET ", " = ?");
+        for (int i = 0; i < row.size(); i++) {
+            if (row.touched(i)) {
+                columns.add(row.field(i).getName());
+                values.add(row.get(i));
+            }
+        }
+        return columns.toString();
+    }
+
+    /** All columns of the table, in the order in which {@link #fill} reads them. */
+    public static String columns(Table<?> table) {
+        return Stream.of(table.fields()).map(Field::getName).collect(Collectors.joining(", "));
+    }
+
+    /** Returns {@code row} with the result's first columns. */
+    public static <R extends TableRecord<R>> R fill(R row, ResultSet result) throws SQLException {
+        for (int i = 0; i < row.size(); i++) {
+            Object value = result.getObject(i + 1);
+            set(row, row.field(i), value instanceof LocalDateTime utc ? utc.toInstant(ZoneOffset.UTC) : value);
+        }
+        row.touched(false);
+        return row;
+    }
+
+    private static <T> void set(TableRecord<?> row, Field<T> field, @Nullable Object value) {
+        row.set(field, field.getType().cast(value));
+    }
+
+    private static Connection connection(DSLContext sql) {
+        return sql.configuration().connectionProvider().acquire();
+    }
+
+    private static PreparedStatement bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            switch (values[i]) {
+                case String text -> statement.setString(i + 1, text);
+                case Long number -> statement.setLong(i + 1, number);
+                case Instant time -> statement.setObject(i + 1, LocalDateTime.ofInstant(time, ZoneOffset.UTC));
+                case null, default -> statement.setObject(i + 1, values[i]);
+            }
+        }
+        return statement;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.refundfence.store.intake;
+
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
+import dev.refundfence.refund.CancelAnswer.Cancelled;
+import dev.refundfence.refund.CancelAnswer.Closed;
+import dev.refundfence.refund.CancelAnswer.InProgress;
+import dev.refundfence.refund.CancelAnswer.NotFound;
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.operations.ServerIdentity;
+import java.util.Objects;
+
+/** Takes refunds back of which nothing was ever sent. Thread-safe. */
+public final class Cancellations {
+    private final Transactions transactions;
+
+    /** Over the database of {@code transactions}. */
+    public Cancellations(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Cancels the refund if it is ready and no send of it was ever begun. May be repeated, also after a {@link CommitUnknownException}. */
+    public CancelAnswer cancel(RefundKey key) {
+        return transactions.end(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null) {
+                return TransactionResult.rollBack(new NotFound());
+            }
+            if (refund.state() != RefundState.READY || mayHaveBeenSent(refund)) {
+                return TransactionResult.rollBack(whyNot(refund));
+            }
+            Transitions.apply(refund, Cause.CANCELLED, "caller " + key.scope(), "no send was begun");
+            return TransactionResult.commit(new Cancelled(refund.status()));
+        });
+    }
+
+    // Where commits may be lost, only a look-up that found nothing makes the next action a send.
+    private static boolean mayHaveBeenSent(LockedRefund refund) {
+        return refund.row.getFirstSentAt() != null
+                || refund.history().serverChanged()
+                || EvidenceRule.hasUnreadProof(refund)
+                || (refund.status().nextAction() == NextAction.RECONCILE && ServerIdentity.isInDoubt(refund.sql));
+    }
+
+    private static CancelAnswer whyNot(LockedRefund refund) {
+        RefundStatus status = refund.status();
+        if (status.state().isClosed()) {
+            return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
+        }
+        return refund.row.getFirstSentAt() == null
+                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), Claims.PAUSE_RETRY))
+                : new AlreadyBegun(status);
+    }
+}

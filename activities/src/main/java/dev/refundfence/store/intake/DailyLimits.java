@@ -1,0 +1,65 @@
+package dev.refundfence.store.intake;
+
+import static dev.refundfence.schema.Tables.DAILY_TOTALS;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefusalCode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How much a caller may refund in a day (UTC, by the database's clock), across all instances. It bounds what a stolen secret costs. A refund
+ * counts on the day of its acceptance, however it ends.
+ *
+ * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
+ */
+public record DailyLimits(Map<String, Map<String, Long>> byScope) {
+
+    /** Takes a copy. */
+    public DailyLimits {
+        byScope = Map.copyOf(byScope);
+    }
+
+    /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
+    AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
+        String scope = request.key().scope().value();
+        Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
+        if (limits.isEmpty()) {
+            return null;
+        }
+        Money amount = request.amount();
+        Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
+        return amount.minor() <= limit.minor() && add(sql, scope, amount, now) <= limit.minor()
+                ? null
+                : new AcceptAnswer.Refused(
+                        RefusalCode.DAILY_LIMIT_EXCEEDED,
+                        "amount_minor: this would take " + scope + " over its " + limit + " a day (refunds.clients."
+                                + scope + ".limits." + amount.currency()
+                                + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
+    }
+
+    /** Answers today's total with this amount. */
+    private static long add(DSLContext sql, String scope, Money amount, Instant now) {
+        Instant today = now.truncatedTo(ChronoUnit.DAYS);
+        var insert = sql.insertInto(DAILY_TOTALS)
+                .set(DAILY_TOTALS.SCOPE, scope)
+                .set(DAILY_TOTALS.CURRENCY, amount.currency())
+                .set(DAILY_TOTALS.UTC_DAY, today)
+                .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
+        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        sql.execute(
+                "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
+        return sql.fetchSingle(
+                        DAILY_TOTALS,
+                        DAILY_TOTALS.SCOPE.eq(scope),
+                        DAILY_TOTALS.CURRENCY.eq(amount.currency()),
+                        DAILY_TOTALS.UTC_DAY.eq(today))
+                .getAcceptedMinor();
+    }
+}

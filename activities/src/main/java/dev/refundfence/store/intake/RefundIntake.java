@@ -1,0 +1,229 @@
+package dev.refundfence.store.intake;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.AcceptAnswer.Accepted;
+import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
+import dev.refundfence.refund.AcceptAnswer.Conflict;
+import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.payment.Balances;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes refunds in: the row and its reservation in one transaction, and the same answer to the same request for ever. Thread-safe.
+ */
+public final class RefundIntake {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
+    private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now, "
+            + ServerIdentity.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
+
+    private final Transactions transactions;
+    private final Function<String, @Nullable ProviderContract> contracts;
+    private final DailyLimits limits;
+
+    /** Without daily limits. */
+    public RefundIntake(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+        this(transactions, contracts, new DailyLimits(Map.of()));
+    }
+
+    /** {@code contracts}: the contract of a provider by its name; null for one that is not configured here. */
+    public RefundIntake(
+            Transactions transactions, Function<String, @Nullable ProviderContract> contracts, DailyLimits limits) {
+        this.transactions = transactions;
+        this.limits = limits;
+        this.contracts = contracts;
+    }
+
+    /**
+     * Stores the refund, or answers what is stored under its key. Faults of the request itself are not stored; refusals by circumstance
+     * are, as a failed refund without a reservation. After a {@link CommitUnknownException} the same request may be made again.
+     */
+    public AcceptAnswer accept(RefundRequest request) {
+        AcceptAnswer answer = answer(request);
+        if (answer instanceof Conflict conflict) {
+            // A defect of the caller, who may not look: whoever runs this must be able to find it.
+            LOG.warn(
+                    "operation_key_conflict: refund {} has the meaning {} and was asked for with {}",
+                    request.key(),
+                    conflict.storedHash(),
+                    conflict.givenHash());
+        }
+        if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+            LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
+        }
+        transactions.tell(new MetricEvent.Asked(answer));
+        return answer;
+    }
+
+    /** What is stored for this very request; else {@code refusal}, which is logged and counted. Stores nothing. */
+    public AcceptAnswer refuseUnlessStored(RefundRequest request, Refused refusal) {
+        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+        if (stored != null && !(stored instanceof Conflict)) {
+            return stored;
+        }
+        LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
+        transactions.tell(new MetricEvent.Asked(refusal));
+        return refusal;
+    }
+
+    private AcceptAnswer answer(RefundRequest request) {
+        try {
+            return storeOrRefuse(request);
+        } catch (DuplicateKeyException taken) {
+            // Insert first and then see who won: asking first would have to lock a row that may not exist, and two of
+            // those deadlock.
+            AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
+            if (answer == null) {
+                throw taken;
+            }
+            return answer;
+        }
+    }
+
+    /** What is stored under the key, for whoever does not know any more what was ordered; a refusal if nothing is. Stores nothing. */
+    public AcceptAnswer recall(RefundKey key) {
+        return transactions.read(sql -> {
+            RefundJobsRecord stored = Jobs.find(sql, key);
+            return stored == null
+                    ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
+                    : again(sql, stored);
+        });
+    }
+
+    private AcceptAnswer storeOrRefuse(RefundRequest request) {
+        try {
+            return transactions.end(sql -> store(sql, request, null));
+        } catch (Balances.NotReservedException refused) {
+            return transactions.end(sql -> store(sql, request, refused.code));
+        }
+    }
+
+    private record Found(PaymentsRecord payment, Instant now, String firstAction) {
+        static Found read(ResultSet row) throws SQLException {
+            return new Found(
+                    PlainSql.fill(new PaymentsRecord(), row),
+                    row.getTimestamp("db_now").toInstant(),
+                    row.getString("first_action"));
+        }
+    }
+
+    private TransactionResult<AcceptAnswer> store(
+            DSLContext sql, RefundRequest request, @Nullable RefusalCode refusal) {
+        Found found = PlainSql.query(
+                sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
+        PaymentsRecord payment = found == null ? null : found.payment();
+        RequestValidation admission =
+                RequestValidation.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        if (admission instanceof RequestValidation.Faulty faulty) {
+            // A key that is taken comes before every fault, so that a caller sees its real mistake.
+            return TransactionResult.rollBack(
+                    Objects.requireNonNullElse(replayIfStored(sql, request), faulty.answer()));
+        }
+        RefundJobsRecord row = newRow(
+                (RequestValidation.Admitted) admission,
+                Objects.requireNonNull(found).now(),
+                found.firstAction());
+        if (refusal != null) {
+            row.setFailureCode(refusal.word());
+            Transitions.insert(sql, row, Cause.REFUSED);
+            return TransactionResult.commit(storedRefusal(refusal));
+        }
+        Transitions.insert(sql, row, Cause.ACCEPTED);
+        Refused overLimit = limits.count(sql, request, row.getCreatedAt());
+        return overLimit == null
+                ? TransactionResult.commit(
+                        new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
+                : TransactionResult.rollBack(overLimit);
+    }
+
+    private static RefundJobsRecord newRow(RequestValidation.Admitted admitted, Instant now, String firstAction) {
+        RefundRequest request = admitted.request();
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        request.extras().metadata().forEach(metadata::put);
+        RefundJobsRecord row = new RefundJobsRecord();
+        row.setScope(request.key().scope().value());
+        row.setOperationKey(request.key().operationKey().value());
+        row.setRequestHash(request.hash());
+        row.setPaymentId(request.paymentId());
+        row.setAmountMinor(request.amount().minor());
+        row.setCurrency(request.amount().currency());
+        row.setReason(request.extras().reason());
+        row.setPriority(request.extras().priority());
+        row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
+        row.setProvider(admitted.payment().getProvider());
+        row.setProviderAccount(admitted.payment().getProviderAccount());
+        // Made once and stored: a later change of the contract cannot rename a refund that is under way.
+        row.setProviderKey(admitted.contract().key().keyOf(request.key()).value());
+        row.setAttempt(0L);
+        row.setNextAction(firstAction);
+        row.setNextRunAt(now);
+        row.setCreatedAt(now);
+        row.setUpdatedAt(now);
+        return row;
+    }
+
+    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
+        RefundJobsRecord stored = Jobs.find(sql, request.key());
+        if (stored == null) {
+            return null;
+        }
+        return stored.getRequestHash().equals(request.hash())
+                ? again(sql, stored)
+                : new Conflict(stored.getRequestHash(), request.hash());
+    }
+
+    private static AcceptAnswer again(DSLContext sql, RefundJobsRecord stored) {
+        // The attempt does not tell: evidence against a refusal is looked up too, under an attempt of its own.
+        boolean refused = stored.getState().equals(RefundState.FAILED.word())
+                && sql.fetchExists(
+                        REFUND_TRANSITIONS,
+                        REFUND_TRANSITIONS.JOB_ID.eq(stored.getId()),
+                        REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
+        return refused
+                ? storedRefusal(RefusalCode.of(stored.getFailureCode()))
+                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+    }
+
+    /** Has no numbers in it, because it stays the same whatever the balance is by then. */
+    private static Refused storedRefusal(RefusalCode code) {
+        return new Refused(
+                code,
+                code == RefusalCode.PAYMENT_DISPUTED
+                        ? "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
+                                + " a later refund needs a new key"
+                        : "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
+                                + " needs a new key");
+    }
+}

@@ -1,0 +1,129 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Failed;
+import dev.refundfence.refund.ProviderOutcome.NotFound;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.operations.ProviderControls;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * What evidence does to a refund, in the transaction that stores it: it makes the refund due for a claim, and never moves money. It stays
+ * unread until that claim's write has judged it.
+ */
+public final class EvidenceRule {
+    private EvidenceRule() {}
+
+    /**
+     * Lets an observation take effect that this transaction has stored or matched.
+     *
+     * @return whether the refund is due earlier now, so that its workflow must be woken
+     */
+    public static boolean arrived(LockedRefund refund, Observation observation) {
+        if (!matters(refund, observation)) {
+            return false;
+        }
+        markUnread(refund, observation);
+        if (refund.holder() != null) {
+            // Its holder's write will read it.
+            return false;
+        }
+        Instant before = refund.row.getNextRunAt();
+        makeDue(refund);
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            String why = "evidence came that bears on the outcome";
+            refund.row.setPendingReason(why);
+            Transitions.apply(refund, Cause.REOPENED, ProviderControls.OURSELVES, "reconcile: " + why);
+        } else {
+            refund.update();
+        }
+        return !refund.row.getNextRunAt().equals(before);
+    }
+
+    /** For every write, once the row has its new state: {@code left} is unread as far as it still matters, and all else is read. */
+    static void leaveUnread(LockedRefund refund, Collection<Observation> left) {
+        Set<Observation> unread = refund.history().unread().keySet();
+        List<Observation> kept = left.stream()
+                .filter(observation -> matters(refund, observation))
+                .toList();
+        List<Long> read = unread.stream()
+                .filter(observation -> !kept.contains(observation))
+                .map(Observation::id)
+                .toList();
+        if (!read.isEmpty()) {
+            refund.sql
+                    .deleteFrom(UNREAD_EVIDENCE)
+                    .where(UNREAD_EVIDENCE.JOB_ID.eq(refund.row.getId()))
+                    .and(UNREAD_EVIDENCE.OBSERVATION_ID.in(read))
+                    .execute();
+            unread.retainAll(kept);
+        }
+        kept.forEach(observation -> markUnread(refund, observation));
+        if (!kept.isEmpty() && refund.holder() == null) {
+            makeDue(refund);
+        }
+    }
+
+    /** Whether unread evidence proves how an open refund ended, so that its claim needs no call. */
+    public static boolean hasUnreadProof(LockedRefund refund) {
+        return !refund.state().isClosed()
+                && refund.history().unread().keySet().stream()
+                        .filter(Observation::verified)
+                        .map(Observation::outcome)
+                        .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
+    }
+
+    private static void makeDue(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        Instant due = hasUnreadProof(refund)
+                ? refund.now()
+                : refund.now().plus(DatabaseClock.between(refund.now(), row.getNotBefore()));
+        if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {
+            row.setNextRunAt(due);
+        }
+        row.setNextAction(NextAction.RECONCILE.word());
+    }
+
+    /** Whether it bears on the outcome of an open refund, or contradicts how a refund is closed. */
+    private static boolean matters(LockedRefund refund, Observation observation) {
+        ProviderOutcome outcome = observation.outcome();
+        boolean changed = outcome.equals(ProviderEvent.CHANGED);
+        boolean booked = Objects.equals(outcome.namedRefundId(), refund.row.getProviderRefundId());
+        return switch (refund.state()) {
+            case READY, RUNNING, MANUAL_REVIEW ->
+                changed
+                        || !observation.verified()
+                        || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent);
+            // The booked refund bounced, or a second one was paid.
+            case SUCCEEDED -> changed || (booked ? outcome instanceof Failed : outcome instanceof Succeeded);
+            case FAILED -> outcome instanceof Succeeded;
+            case RETURNED, CANCELLED -> false;
+        };
+    }
+
+    private static void markUnread(LockedRefund refund, Observation observation) {
+        if (refund.history().unread().putIfAbsent(observation, refund.now()) == null) {
+            refund.sql
+                    .insertInto(UNREAD_EVIDENCE)
+                    .set(UNREAD_EVIDENCE.JOB_ID, refund.row.getId())
+                    .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
+                    .set(UNREAD_EVIDENCE.SINCE, refund.now())
+                    .execute();
+        }
+    }
+}

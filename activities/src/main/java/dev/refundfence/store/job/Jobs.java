@@ -1,0 +1,69 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import java.time.Instant;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Reads refunds' rows without a lock, and turns a row into the vocabulary. {@link LockedRefund} is for whoever changes one. */
+public final class Jobs {
+    private Jobs() {}
+
+    public static Condition is(RefundKey key) {
+        return REFUND_JOBS
+                .SCOPE
+                .eq(key.scope().value())
+                .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
+    }
+
+    public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
+        return sql.fetchOne(REFUND_JOBS, is(key));
+    }
+
+    public static RefundKey key(RefundJobsRecord row) {
+        return new RefundKey(new Scope(row.getScope()), new OperationKey(row.getOperationKey()));
+    }
+
+    public static Money amount(RefundJobsRecord row) {
+        return new Money(row.getAmountMinor(), row.getCurrency());
+    }
+
+    /** Without reason and metadata, which must not reach Temporal. */
+    public static RefundRequest request(RefundJobsRecord row) {
+        return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
+    }
+
+    /** When the next claim may be made; null if there is nothing to claim. */
+    public static @Nullable Instant dueAt(RefundJobsRecord row) {
+        return row.getLeaseUntil() == null ? row.getNextRunAt() : row.getLeaseUntil();
+    }
+
+    public static RefundStatus status(RefundJobsRecord row, Instant now) {
+        Instant due = dueAt(row);
+        String reason = row.getReviewReason() == null ? row.getPendingReason() : row.getReviewReason();
+        return new RefundStatus(
+                row.getId(),
+                row.getProvider(),
+                row.getPaymentId(),
+                amount(row),
+                RefundState.of(row.getState()),
+                NextAction.of(row.getNextAction()),
+                new Attempt(row.getAttempt()),
+                due == null ? null : DatabaseClock.between(now, due),
+                row.getFailureCode() == null ? reason : row.getFailureCode(),
+                row.getProviderRefundId());
+    }
+}

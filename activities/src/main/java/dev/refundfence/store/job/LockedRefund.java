@@ -1,0 +1,141 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ProviderKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.PlainSql;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** A refund's row under its lock, for one transaction. It is always the first lock taken: job, then attempt, then payment. */
+public final class LockedRefund {
+    private static final String LOCK = "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs WHERE ";
+
+    public final DSLContext sql;
+    /** Changes to it are written by {@link #update}. */
+    public final RefundJobsRecord row;
+
+    private @Nullable RefundHistory history;
+
+    private LockedRefund(DSLContext sql, RefundJobsRecord row) {
+        this.sql = sql;
+        this.row = row;
+    }
+
+    /** Null if there is no such refund. */
+    public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
+        return lock(
+                sql,
+                "scope = ? AND operation_key = ?",
+                key.scope().value(),
+                key.operationKey().value());
+    }
+
+    /** Null unless this fence holds the refund. A lease that is over and that nobody took over still belongs to its holder. */
+    static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
+        return lock(
+                sql,
+                "id = ? AND attempt = ? AND claim_id = ?",
+                fence.jobId(),
+                fence.attempt().number(),
+                fence.claimId().toString());
+    }
+
+    /** For a row number that was read from this database. */
+    public static LockedRefund lock(DSLContext sql, long jobId) {
+        return Objects.requireNonNull(lock(sql, "id = ?", jobId), "refunds are never deleted");
+    }
+
+    // A statement of its own: one that also read other tables would miss what was committed there while it waited.
+    private static @Nullable LockedRefund lock(DSLContext sql, String where, Object... values) {
+        RefundJobsRecord row = PlainSql.query(
+                sql, LOCK + where + " FOR UPDATE", rows -> PlainSql.fill(new RefundJobsRecord(), rows), values);
+        PausePoint.ROW_LOCKED.reach();
+        return row == null ? null : new LockedRefund(sql, row);
+    }
+
+    /** Everything else about the refund, read at the first use. */
+    public RefundHistory history() {
+        if (history == null) {
+            history = RefundHistory.read(sql, row);
+        }
+        return history;
+    }
+
+    public Instant now() {
+        return history().now();
+    }
+
+    public RefundState state() {
+        return RefundState.of(row.getState());
+    }
+
+    public RefundStatus status() {
+        return Jobs.status(row, now());
+    }
+
+    /** The fence of the claim that holds it; null if none does. */
+    @Nullable
+    Fence holder() {
+        return row.getClaimId() == null
+                ? null
+                : new Fence(row.getId(), new Attempt(row.getAttempt()), UUID.fromString(row.getClaimId()));
+    }
+
+    /** What a call is about. */
+    public CallOrder order() {
+        return new CallOrder(
+                Jobs.key(row),
+                row.getProvider(),
+                new ProviderKey(row.getProviderKey()),
+                history().providerPaymentId(),
+                Jobs.amount(row),
+                row.getProviderRefundId(),
+                row.getSentRequest(),
+                row.getCreatedAt());
+    }
+
+    /** Ends the claim that holds it, if one does. {@link #update} must follow. */
+    void endClaim(String endedAs) {
+        if (row.getClaimId() != null) {
+            PlainSql.execute(
+                    sql,
+                    "UPDATE refund_attempts SET ended_at = ?, ended_as = ? WHERE job_id = ? AND attempt = ?",
+                    now(),
+                    endedAs,
+                    row.getId(),
+                    row.getAttempt());
+            row.setClaimId(null);
+            row.setLeaseUntil(null);
+        }
+    }
+
+    /** Writes the changed columns, fenced on the state, attempt and claim that they were decided on. */
+    void update() {
+        row.setUpdatedAt(now());
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "UPDATE refund_jobs" + PlainSql.assignments(row, values)
+                + " WHERE id = ? AND state = ? AND attempt = ? AND claim_id <=> ?";
+        Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
+                .forEach(column -> values.add(row.original(column)));
+        int rows = PlainSql.execute(sql, text, values.toArray());
+        if (rows != 1) {
+            throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
+        }
+        row.touched(false);
+    }
+}

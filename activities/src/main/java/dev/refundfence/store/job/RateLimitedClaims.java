@@ -1,0 +1,252 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PROVIDER_BUDGETS;
+import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two ways to a claim, and the one budget that they share across all instances. Where the budget has room, the fast lane claims at
+ * once. Where it has none, the refund waits at its provider's gate, which has the right of way (docs/operating.md). Thread-safe.
+ */
+public final class RateLimitedClaims {
+    // The fast lane draws up to this much of the budget at a time, and may use this much that nobody used before.
+    private static final Duration ALLOTMENT = Duration.ofMillis(100);
+    static final Duration ALLOTMENT_LIFE = Duration.ofMillis(200);
+    // Temporal lets a second's worth of a gate's claims through at once.
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+    private static final Duration WHILE_LOCKED = Duration.ofMillis(10);
+    // Ages of a claim whose call has not begun.
+    private static final Duration LAGGING = Duration.ofSeconds(2);
+    private static final Duration ABANDONED = Duration.ofSeconds(8);
+
+    private final Transactions transactions;
+    private final Claims claims;
+    private final Map<String, Budget> budgets = new HashMap<>();
+    private volatile boolean stopping;
+
+    /** {@code callsPerSecond}: by provider, as configured; what an operator has set goes first. */
+    public RateLimitedClaims(Transactions transactions, Claims claims, Map<String, Double> callsPerSecond) {
+        this.transactions = transactions;
+        this.claims = claims;
+        callsPerSecond.forEach((provider, rate) -> budgets.put(provider, new Budget(provider, rate)));
+    }
+
+    /** The fast lane: as {@link Claims#claim}, and {@code NEEDS_GATE} where the budget has no room. */
+    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+        ClaimAnswer answer =
+                claims.claim(key, claimId, provider -> budget(provider).take());
+        // Drawn in a transaction of its own: no refund is locked while the budget is waited for.
+        if (answer.result() == ClaimAnswer.Result.NEEDS_GATE
+                && budget(Objects.requireNonNull(answer.refund()).provider()).drawAndTake()) {
+            answer = claims.claim(key, claimId, provider -> !stopping);
+        }
+        return counted(answer);
+    }
+
+    /** For a refund whose turn has come at that provider's gate: pays for a call, waits a second at most until it fits, and claims. */
+    public ClaimAnswer claimAtGate(String provider, RefundKey key, UUID claimId) {
+        budget(provider).payAndWait();
+        return counted(claims.claim(key, claimId, provider::equals));
+    }
+
+    /** From now on this process leaves new claims to the gates, which other instances serve. */
+    public void closeFastLane() {
+        stopping = true;
+    }
+
+    private ClaimAnswer counted(ClaimAnswer answer) {
+        transactions.tell(new MetricEvent.ClaimAsked(answer));
+        return answer;
+    }
+
+    private Budget budget(String provider) {
+        return Objects.requireNonNull(budgets.get(provider), provider);
+    }
+
+    /** Calls that this process has paid for. {@code until}: by {@link System#nanoTime}. */
+    private record Allotment(AtomicLong calls, long until) {}
+
+    /** A locked row of {@code provider_budgets}. {@code debt} is negative while the budget has room; {@code price} is one call's. */
+    record Account(Instant now, Duration debt, Duration price) {
+        /** How many calls the fast lane draws after it has {@code used} so many. What it let expire would be missing for other instances. */
+        long allotment(long used) {
+            return debt.isPositive() ? 0 : Math.clamp(ALLOTMENT.dividedBy(price), 1, 2 * used);
+        }
+
+        Duration debtAfterDraw(long calls) {
+            return clamp(debt, ALLOTMENT.negated(), Duration.ZERO).plus(price.multipliedBy(calls));
+        }
+
+        /** Bounded by an allotment and the gate's burst, so that a debt from a much lower rate ends when the rate is raised. */
+        Duration debtAfterGate() {
+            return clamp(debt, Duration.ZERO, LONGEST_WAIT.plus(ALLOTMENT).plus(price))
+                    .plus(price);
+        }
+
+        Duration waitForRoom() {
+            return clamp(debt, Duration.ZERO, LONGEST_WAIT);
+        }
+    }
+
+    private final class Budget {
+        private final String provider;
+        private final double configured;
+        // One thread at a time, so that a burst takes one connection.
+        private final ReentrantLock paying = new ReentrantLock(true);
+        private volatile Allotment allotment = new Allotment(new AtomicLong(), System.nanoTime());
+        // Calls taken since the last draw.
+        private final AtomicLong used = new AtomicLong(1);
+        private volatile long inDebtUntil = System.nanoTime();
+
+        Budget(String provider, double configured) {
+            this.provider = provider;
+            this.configured = configured;
+        }
+
+        boolean take() {
+            Allotment now = allotment;
+            boolean taken = !stopping
+                    && System.nanoTime() - now.until() < 0
+                    && now.calls().decrementAndGet() >= 0;
+            if (taken) {
+                used.incrementAndGet();
+            }
+            return taken;
+        }
+
+        boolean drawAndTake() {
+            paying.lock();
+            try {
+                if (take()) {
+                    return true;
+                }
+                if (stopping || System.nanoTime() - inDebtUntil < 0) {
+                    return false;
+                }
+                long calls = transactions.end(this::draw);
+                allotment = new Allotment(new AtomicLong(calls - 1), System.nanoTime() + ALLOTMENT_LIFE.toNanos());
+                return calls > 0;
+            } finally {
+                paying.unlock();
+            }
+        }
+
+        private TransactionResult<Long> draw(DSLContext sql) {
+            Account account = lock(sql);
+            if (account == null) {
+                return TransactionResult.rollBack(0L);
+            }
+            long calls = account.allotment(used.get());
+            if (calls == 0) {
+                inDebtUntil = System.nanoTime() + account.waitForRoom().toNanos();
+                return TransactionResult.rollBack(0L);
+            }
+            used.set(1);
+            setDebt(sql, account, account.debtAfterDraw(calls));
+            return TransactionResult.commit(calls);
+        }
+
+        // If a frozen instance keeps the account locked, the fast lane is closed and Temporal's rate alone holds.
+        void payAndWait() {
+            long giveUp = System.nanoTime() + LONGEST_WAIT.toNanos();
+            Optional<Duration> wait;
+            do {
+                paying.lock();
+                try {
+                    wait = transactions.end(this::pay);
+                } finally {
+                    paying.unlock();
+                }
+                sleep(wait.orElse(WHILE_LOCKED));
+            } while (wait.isEmpty() && System.nanoTime() - giveUp < 0);
+        }
+
+        private TransactionResult<Optional<Duration>> pay(DSLContext sql) {
+            Account account = lock(sql);
+            if (account == null) {
+                return TransactionResult.rollBack(Optional.empty());
+            }
+            setDebt(sql, account, account.debtAfterGate());
+            return TransactionResult.commit(
+                    Optional.of(workersLag(sql, account.now()) ? LONGEST_WAIT : account.waitForRoom()));
+        }
+
+        /** Null while another instance has it. The statement never waits, so its clock is current. */
+        private @Nullable Account lock(DSLContext sql) {
+            Field<BigDecimal> set = DSL.field(DSL.select(PROVIDER_SWITCHES.CALLS_PER_SECOND)
+                    .from(PROVIDER_SWITCHES)
+                    .where(PROVIDER_SWITCHES.PROVIDER.eq(provider)));
+            var row = sql.select(DatabaseClock.NOW, PROVIDER_BUDGETS.PAID_UNTIL, set)
+                    .from(PROVIDER_BUDGETS)
+                    .where(PROVIDER_BUDGETS.PROVIDER.eq(provider))
+                    .forUpdate()
+                    .skipLocked()
+                    .fetchOne();
+            if (row != null) {
+                double rate = row.value3() == null ? configured : row.value3().doubleValue();
+                return new Account(row.value1(), Duration.between(row.value1(), row.value2()), Duration.ofNanos((long)
+                        Math.ceil(1e9 / rate)));
+            }
+            if (sql.fetchExists(PROVIDER_BUDGETS, PROVIDER_BUDGETS.PROVIDER.eq(provider))) {
+                return null;
+            }
+            sql.insertInto(PROVIDER_BUDGETS)
+                    .set(PROVIDER_BUDGETS.PROVIDER, provider)
+                    .set(PROVIDER_BUDGETS.PAID_UNTIL, DatabaseClock.NOW)
+                    .onDuplicateKeyIgnore()
+                    .execute();
+            return lock(sql);
+        }
+
+        private void setDebt(DSLContext sql, Account account, Duration debt) {
+            sql.update(PROVIDER_BUDGETS)
+                    .set(PROVIDER_BUDGETS.PAID_UNTIL, account.now().plus(debt))
+                    .where(PROVIDER_BUDGETS.PROVIDER.eq(provider))
+                    .execute();
+        }
+    }
+
+    // Then the gate slows down: claims that come faster than workers begin them would all grow too old.
+    private static boolean workersLag(DSLContext sql, Instant now) {
+        return sql.fetchExists(
+                REFUND_ATTEMPTS,
+                REFUND_ATTEMPTS.ENDED_AS.isNull(),
+                REFUND_ATTEMPTS.CALLED_AT.isNull(),
+                REFUND_ATTEMPTS.CLAIMED_AT.between(now.minus(ABANDONED), now.minus(LAGGING)));
+    }
+
+    private static Duration clamp(Duration value, Duration least, Duration most) {
+        return Duration.ofNanos(Math.clamp(value.toNanos(), least.toNanos(), most.toNanos()));
+    }
+
+    private static void sleep(Duration time) {
+        try {
+            TimeUnit.NANOSECONDS.sleep(time.toNanos());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for a provider's budget", stopped);
+        }
+    }
+}

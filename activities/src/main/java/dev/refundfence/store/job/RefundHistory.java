@@ -1,0 +1,185 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundFacts;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.evidence.OutcomeColumns;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a decision needs besides the refund's row, read in one statement after the row is locked.
+ *
+ * @param now the database's time
+ * @param pause why sends to the provider are paused; null if they are not
+ * @param switchedAt when they were last paused or resumed; null if never
+ * @param serverChanged whether the tables are on a server that nobody has adopted, so that commits may be lost
+ * @param adoptedAt when an operator last said that commits may be lost; null if never
+ * @param claims oldest first
+ * @param unread since when each observation waits that no write has judged; {@link EvidenceRule} keeps it up to date
+ */
+public record RefundHistory(
+        Instant now,
+        String providerPaymentId,
+        boolean disputed,
+        @Nullable String pause,
+        @Nullable Instant switchedAt,
+        boolean serverChanged,
+        @Nullable Instant adoptedAt,
+        List<Claim> claims,
+        List<Observation> observations,
+        Map<Observation, Instant> unread) {
+
+    /** The {@code kind} of a claim that looks up a closed refund. */
+    static final String VERIFY = "verify";
+
+    // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
+    // Claims of kind 'weigh' are from before migration 12, and made no call.
+    private static final String QUERY = """
+            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, s.changed_at,
+                IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
+                i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
+                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.heard, a.detail, a.retry_after_ms,
+                o.id, o.kind AS source, o.attempt AS heard_by, o.outcome, o.provider_refund_id, o.detail AS words,
+                o.verified, o.heard_at, u.since
+            FROM payments p
+            LEFT JOIN provider_switches s ON s.provider = p.provider
+            LEFT JOIN database_identity i ON i.id = 1
+            LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
+                UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
+                UNION ALL SELECT job_id, NULL, observation_id FROM observation_matches WHERE job_id = ?) k ON TRUE
+            LEFT JOIN refund_attempts a ON a.job_id = k.job_id AND a.attempt = k.attempt AND a.kind <> 'weigh'
+            LEFT JOIN provider_observations o ON o.id = k.observation
+            LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
+            WHERE p.scope = ? AND p.payment_id = ?""";
+
+    /** A row of {@code refund_attempts}. */
+    record Claim(
+            String claimId,
+            String kind,
+            RefundFacts.Call call,
+            @Nullable String detail,
+            Duration retryAfter) {}
+
+    static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
+        long id = job.getId();
+        RefundHistory history =
+                PlainSql.query(sql, QUERY, RefundHistory::of, id, id, id, job.getScope(), job.getPaymentId());
+        if (history == null) {
+            throw new IllegalStateException(
+                    "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
+        }
+        return history;
+    }
+
+    private static RefundHistory of(ResultSet rows) throws SQLException {
+        RefundHistory history = new RefundHistory(
+                rows.getTimestamp("db_now").toInstant(),
+                rows.getString("provider_payment_id"),
+                rows.getBoolean("disputed"),
+                rows.getString("pause"),
+                timeOrNull(rows, "changed_at"),
+                rows.getBoolean("server_changed"),
+                timeOrNull(rows, "adopted_at"),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new LinkedHashMap<>());
+        do {
+            if (rows.getString("claim_id") != null) {
+                history.claims.add(claim(rows));
+            } else if (rows.getString("outcome") != null) {
+                history.observations.add(observation(rows));
+                Instant since = timeOrNull(rows, "since");
+                if (since != null) {
+                    history.unread.put(history.observations.getLast(), since);
+                }
+            }
+        } while (rows.next());
+        history.claims.sort(Comparator.comparing(claim -> claim.call().attempt()));
+        return history;
+    }
+
+    private static Claim claim(ResultSet row) throws SQLException {
+        String kind = row.getString("kind");
+        RefundFacts.Call call = new RefundFacts.Call(
+                new Attempt(row.getLong("attempt")),
+                kind.equals(NextAction.SEND.word()) ? NextAction.SEND : NextAction.RECONCILE,
+                row.getTimestamp("claimed_at").toInstant(),
+                timeOrNull(row, "called_at"),
+                row.getString("heard"));
+        return new Claim(
+                row.getString("claim_id"),
+                kind,
+                call,
+                row.getString("detail"),
+                Duration.ofMillis(row.getLong("retry_after_ms")));
+    }
+
+    private static Observation observation(ResultSet row) throws SQLException {
+        return new Observation(
+                row.getLong("id"),
+                row.getString("source"),
+                row.getObject("heard_by", Long.class),
+                OutcomeColumns.outcome(
+                        row.getString("outcome"), row.getString("provider_refund_id"), row.getString("words")),
+                row.getBoolean("verified"),
+                row.getTimestamp("heard_at").toInstant());
+    }
+
+    /** One that was stored before this history was read. */
+    public Observation observation(long id) {
+        return observations.stream()
+                .filter(heard -> heard.id() == id)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static @Nullable Instant timeOrNull(ResultSet row, String column) throws SQLException {
+        Timestamp time = row.getTimestamp(column);
+        return time == null ? null : time.toInstant();
+    }
+
+    public RefundFacts facts(RefundJobsRecord job) {
+        return new RefundFacts(
+                NextAction.of(job.getNextAction()),
+                job.getFirstSentAt(),
+                claims.stream().map(Claim::call).toList(),
+                switchedAt);
+    }
+
+    /** What the newest claim's call came to. Only its record knows of all copies of the activity. */
+    ProviderOutcome lastOutcome() {
+        Claim claim = claims.getLast();
+        RefundFacts.Call call = claim.call();
+        String why = Objects.requireNonNullElse(
+                claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
+        if (call.isUnsent()) {
+            boolean needsLookUp = why.equals(Reason.KEY_TOO_OLD.word()) || why.equals(Reason.UNREAD_EVIDENCE.word());
+            return needsLookUp
+                    ? new ProviderOutcome.Unknown(why)
+                    : new ProviderOutcome.NotSent(why, claim.retryAfter());
+        }
+        return observations.stream()
+                .filter(heard -> Objects.equals(heard.attempt(), call.attempt().number()))
+                .map(Observation::outcome)
+                .filter(outcome -> outcome.word().equals(call.heard()))
+                .findFirst()
+                .orElse(new ProviderOutcome.Unknown(why));
+    }
+}

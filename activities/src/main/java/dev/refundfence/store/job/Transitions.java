@@ -1,0 +1,138 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundTransitions;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.Bounded;
+import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.outbox.RefundEvent;
+import dev.refundfence.store.payment.Balances;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** The one writer of state changes. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the money, the record, the event. */
+public final class Transitions {
+    private static final int REASON_LENGTH = 500;
+    private static final int ACTOR_LENGTH = 128;
+
+    private Transitions() {}
+
+    /**
+     * One change of state.
+     *
+     * @param actor who makes it
+     * @param reason for people; null if there is nothing to say
+     * @param moved what to book, where the table says so
+     */
+    public record Change(
+            Cause cause, String actor, @Nullable String reason, Money moved) {}
+
+    /** Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and {@link Balances.NotReservedException}. */
+    public static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
+        RefundTransitions.Row transition = RefundTransitions.of(null, cause);
+        enter(row, transition.to(), row.getCreatedAt());
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
+        row.setId(PlainSql.insert(sql, text, values.toArray()));
+        effects(
+                sql,
+                row,
+                transition,
+                new Change(cause, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row)));
+    }
+
+    /** For the amount that was ordered. */
+    public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
+        apply(refund, new Change(cause, actor, reason, Jobs.amount(refund.row)));
+    }
+
+    /** Also writes the other columns that the caller has set. */
+    public static void apply(LockedRefund refund, Change change) {
+        RefundTransitions.Row transition = RefundTransitions.of(refund.state(), change.cause());
+        if (transition.to() != RefundState.RUNNING) {
+            refund.endClaim(change.cause().word());
+        }
+        enter(refund.row, transition.to(), refund.now());
+        EvidenceRule.leaveUnread(refund, notJudged(refund.history(), transition));
+        refund.update();
+        effects(refund.sql, refund.row, transition, change);
+    }
+
+    private static Collection<Observation> notJudged(RefundHistory history, RefundTransitions.Row transition) {
+        if (transition.from() == RefundState.FAILED) {
+            // A hint of a bounce agreed with the failure, so it did not stop this resolution.
+            return history.observations().stream()
+                    .filter(heard -> !heard.verified() || history.unread().containsKey(heard))
+                    .toList();
+        }
+        if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
+            return history.unread().keySet();
+        }
+        // A holder has judged everything. But the answer on which it closes may be older than a hint against it.
+        return transition.to().isClosed()
+                ? history.observations().stream()
+                        .filter(heard -> !heard.verified())
+                        .toList()
+                : List.of();
+    }
+
+    private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
+        row.setState(state.word());
+        if (state == RefundState.MANUAL_REVIEW) {
+            row.setNextRunAt(null);
+        } else {
+            row.setReviewReason(null);
+        }
+        if (state.isClosed()) {
+            row.setNextRunAt(null);
+            row.setNotBefore(null);
+            row.setPendingReason(null);
+            // A returned refund keeps the time of its success.
+            row.setClosedAt(state == RefundState.RETURNED ? row.getClosedAt() : now);
+        }
+    }
+
+    private static void effects(DSLContext sql, RefundJobsRecord row, RefundTransitions.Row transition, Change change) {
+        Money moved = null;
+        switch (transition.money()) {
+            case NONE -> {}
+            case RESERVE -> Balances.reserve(sql, row);
+            case BOOK -> moved = Balances.book(sql, row, change.moved(), row.getAmountMinor());
+            case BOOK_UNRESERVED -> moved = Balances.book(sql, row, change.moved(), 0);
+            case RELEASE -> Balances.release(sql, row);
+            case REOPEN -> moved = Balances.reopen(sql, row);
+        }
+        RefundState from = transition.from();
+        PlainSql.execute(
+                sql,
+                "INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, actor, reason,"
+                        + " at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                row.getId(),
+                row.getAttempt(),
+                from == null ? null : from.word(),
+                row.getState(),
+                change.cause().word(),
+                Bounded.text(change.actor(), ACTOR_LENGTH),
+                Bounded.orNull(change.reason(), REASON_LENGTH),
+                row.getUpdatedAt());
+        if (transition.event() != null) {
+            RefundEvent.publish(sql, transition.event(), row, moved);
+            if (from != null) {
+                Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
+                Transactions.tellOnceCommitted(
+                        sql, new MetricEvent.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.Orphans;
+import dev.refundfence.store.operations.Backlog.Jobs;
+import dev.refundfence.store.review.OpenReview;
+import dev.refundfence.store.review.Reviews;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.impl.DSL;
+
+/**
+ * Counts what is open. Each question is answered from an index, so that it costs by what is open and not by what was ever closed.
+ * Thread-safe.
+ */
+public final class BacklogCounts {
+
+    /** No more refunds of one provider and state are counted: so a backlog of millions costs a fraction of a second too. */
+    public static final int MOST_JOBS = 100_000;
+
+    /** No more orphans are counted: where others refund through the same account, there is no end of them. */
+    public static final int MOST_ORPHANS = 10_000;
+
+    private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
+            .filter(state -> !state.isClosed())
+            .toList();
+
+    private final Transactions transactions;
+
+    /** Over the database of {@code transactions}. */
+    public BacklogCounts(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Reads all of it.
+     *
+     * @throws DatabaseFailedException if the database is away
+     */
+    public Backlog read() {
+        return transactions.read(
+                sql -> new Backlog(jobs(sql), reviews(sql), paused(sql), orphans(sql), deadEvents(sql)));
+    }
+
+    /** Whom refunds were ever sent to. Found by jumping through the index: with its name a provider's open refunds are a range for each state. */
+    static List<String> providers(DSLContext sql) {
+        return sql.selectDistinct(REFUND_JOBS.PROVIDER).from(REFUND_JOBS).fetch(REFUND_JOBS.PROVIDER);
+    }
+
+    private static List<Jobs> jobs(DSLContext sql) {
+        return providers(sql).stream()
+                .flatMap(provider -> OPEN.stream().map(state -> jobs(sql, provider, state)))
+                .toList();
+    }
+
+    private static Jobs jobs(DSLContext sql, String provider, RefundState state) {
+        Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
+        int count = sql.fetchCount(DSL.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .where(these)
+                .limit(MOST_JOBS)
+                .asTable("counted"));
+        // Ids are given in the order of acceptance. With ORDER BY and LIMIT instead, MySQL may read the whole table.
+        Long oldest = sql.select(DSL.field(
+                        "TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW))
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(
+                        DSL.select(DSL.min(REFUND_JOBS.ID)).from(REFUND_JOBS).where(these)))
+                .fetchOne(Record1::value1);
+        return new Jobs(provider, state, count, Duration.ofSeconds(oldest == null ? 0 : oldest));
+    }
+
+    // What the desk lists, without its rows. The desk finds a success after a failure among all that ever failed; here
+    // it is found by the look-up that confirmed it.
+    private static Map<String, Long> reviews(DSLContext sql) {
+        Map<String, Long> reviews = new HashMap<>();
+        sql.select(REFUND_JOBS.REVIEW_REASON, DSL.count())
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()))
+                .groupBy(REFUND_JOBS.REVIEW_REASON)
+                .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
+        reviews.put(OpenReview.SUCCEEDED_AFTER_FAILED, succeededAfterFailed(sql));
+        for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
+            reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
+        }
+        return reviews;
+    }
+
+    private static long succeededAfterFailed(DSLContext sql) {
+        return sql.select(DSL.countDistinct(REFUND_JOBS.ID))
+                .from(REFUND_ATTEMPTS)
+                .join(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
+                .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyDecision.Confirmed().word()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
+                .fetchSingle()
+                .value1();
+    }
+
+    private static Map<String, Boolean> paused(DSLContext sql) {
+        return sql.select(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED)
+                .from(PROVIDER_SWITCHES)
+                .fetchMap(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED);
+    }
+
+    // Among the newest only: what was explained stays in the log for ever.
+    private static long orphans(DSLContext sql) {
+        long from = sql.select(PROVIDER_OBSERVATIONS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
+                .orderBy(PROVIDER_OBSERVATIONS.JOB_ID.desc(), PROVIDER_OBSERVATIONS.ID.desc())
+                .offset(MOST_ORPHANS - 1)
+                .limit(1)
+                .fetchOptional(PROVIDER_OBSERVATIONS.ID)
+                .orElse(0L);
+        return sql.fetchCount(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.ID.ge(from), Orphans.IS_OPEN);
+    }
+
+    private static long deadEvents(DSLContext sql) {
+        return sql.fetchCount(OUTBOX_EVENTS, OUTBOX_EVENTS.DEAD_AT.isNotNull());
+    }
+}

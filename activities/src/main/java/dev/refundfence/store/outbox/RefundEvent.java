@@ -1,0 +1,64 @@
+package dev.refundfence.store.outbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.refund.Money;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.PlainSql;
+import java.time.Instant;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Outgoing events. Each is written in the transaction that makes it true, and delivered later, at least once. */
+public final class RefundEvent {
+    private RefundEvent() {}
+
+    /** {@code moved}: what was booked, which may differ from what was ordered; null if nothing was. */
+    public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
+        PlainSql.execute(
+                sql,
+                "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?)",
+                UUID.randomUUID().toString(),
+                row.getId(),
+                type,
+                payload(row, moved),
+                row.getUpdatedAt());
+    }
+
+    // As callers see a refund: what says nothing is left out. No reason and no metadata: callers may have written
+    // personal data there, and events go to many.
+    private static String payload(RefundJobsRecord row, @Nullable Money moved) {
+        boolean isOpen = row.getClosedAt() == null;
+        ObjectNode refund = JsonNodeFactory.instance.objectNode();
+        refund.put("operation_key", row.getOperationKey());
+        refund.put("scope", row.getScope());
+        refund.put("payment_id", row.getPaymentId());
+        refund.put("provider", row.getProvider());
+        refund.put("amount_minor", row.getAmountMinor());
+        refund.put("moved_minor", moved == null ? null : moved.minor());
+        refund.put(
+                "moved_currency",
+                moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        refund.put("currency", row.getCurrency());
+        refund.put("state", row.getState());
+        refund.put("next_action", isOpen ? row.getNextAction() : null);
+        refund.put("attempt", row.getAttempt());
+        refund.put("pending_reason", row.getPendingReason());
+        refund.put("review_reason", row.getReviewReason());
+        refund.put("failure_code", row.getFailureCode());
+        refund.put("provider_key", row.getProviderKey());
+        refund.put("provider_refund_id", row.getProviderRefundId());
+        refund.put("first_sent_at", text(row.getFirstSentAt()));
+        refund.put("next_run_at", isOpen ? text(row.getNextRunAt()) : null);
+        refund.put("created_at", text(row.getCreatedAt()));
+        refund.put("updated_at", text(row.getUpdatedAt()));
+        refund.put("closed_at", text(row.getClosedAt()));
+        return refund.removeIf(JsonNode::isNull).toString();
+    }
+
+    private static @Nullable String text(@Nullable Instant time) {
+        return time == null ? null : time.toString();
+    }
+}

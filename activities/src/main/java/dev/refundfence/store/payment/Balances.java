@@ -1,0 +1,170 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.job.Jobs;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What of a payment is promised and given back. Each change is one conditional statement, in the transaction of the refund that it
+ * belongs to, and always the last lock that it takes: job, attempt, payment.
+ */
+public final class Balances {
+
+    /** What a business row takes from its payment's balance, in the payment's currency. */
+    public static final Field<Long> COUNTED = DSL.coalesce(PAYMENT_REFUNDS.COUNTED_MINOR, PAYMENT_REFUNDS.AMOUNT_MINOR);
+
+    private Balances() {}
+
+    public static Condition is(String scope, String paymentId) {
+        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    }
+
+    /** The payment; null if this caller has none of that name. Only what never changes may be decided on. */
+    static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
+        return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
+    }
+
+    /** The payment is disputed or has no room. It rolls its transaction back. */
+    public static final class NotReservedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public final RefusalCode code;
+
+        NotReservedException(RefusalCode code) {
+            super(code.word());
+            this.code = code;
+        }
+    }
+
+    /** Reserves the refund's amount, or throws {@link NotReservedException}. */
+    public static void reserve(DSLContext sql, RefundJobsRecord job) {
+        if (tryToReserve(sql, job)) {
+            return;
+        }
+        // The reason is read under the payment's lock. By then another refund may have freed its amount.
+        if (sql.selectFrom(PAYMENTS)
+                .where(is(job.getScope(), job.getPaymentId()))
+                .forUpdate()
+                .fetchSingle()
+                .getDisputed()) {
+            throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
+        }
+        if (!tryToReserve(sql, job)) {
+            throw new NotReservedException(RefusalCode.EXCEEDS_REFUNDABLE);
+        }
+    }
+
+    private static boolean tryToReserve(DSLContext sql, RefundJobsRecord job) {
+        long amountMinor = job.getAmountMinor();
+        int rows = PlainSql.execute(
+                sql,
+                "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE scope = ? AND payment_id = ? "
+                        + "AND NOT disputed AND reserved_minor + refunded_minor - excess_minor + ? <= captured_minor",
+                amountMinor,
+                job.getScope(),
+                job.getPaymentId(),
+                amountMinor);
+        return rows == 1;
+    }
+
+    /** Books and returns what moved, also beyond what was captured: that is the excess. {@code reserved} is used up, in minor units. */
+    public static Money book(DSLContext sql, RefundJobsRecord job, Money moved, long reserved) {
+        // No exchange rate is known, so money of another currency counts as what was ordered.
+        boolean foreign = !moved.currency().equals(job.getCurrency());
+        long counted = foreign ? job.getAmountMinor() : moved.minor();
+        PlainSql.execute(
+                sql,
+                "INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, "
+                        + "counted_minor, provider_refund_id, completed_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                job.getId(),
+                job.getScope(),
+                job.getPaymentId(),
+                moved.minor(),
+                moved.currency(),
+                foreign ? job.getAmountMinor() : null,
+                job.getProviderRefundId(),
+                job.getUpdatedAt());
+        shift(sql, job, new Shift(reserved, counted));
+        return moved;
+    }
+
+    /** What was booked for that refund, also if it came back later; null if nothing was. */
+    public static Field<Long> booked(Field<Long> jobId) {
+        return DSL.field(
+                DSL.select(PAYMENT_REFUNDS.AMOUNT_MINOR).from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(jobId)));
+    }
+
+    /** The currency of what was booked; null unless it is another than the ordered one. */
+    public static Field<String> otherCurrency(Field<Long> jobId) {
+        return DSL.field(DSL.select(PAYMENT_REFUNDS.CURRENCY)
+                .from(PAYMENT_REFUNDS)
+                .where(PAYMENT_REFUNDS.JOB_ID.eq(jobId))
+                .and(PAYMENT_REFUNDS.COUNTED_MINOR.isNotNull()));
+    }
+
+    /** Takes the promise back. Only on proof that nothing moved. */
+    public static void release(DSLContext sql, RefundJobsRecord job) {
+        shift(sql, job, new Shift(job.getAmountMinor(), 0));
+    }
+
+    /** Notes that what was booked came back: the payment may be refunded by as much again. Answers how much it was. */
+    public static Money reopen(DSLContext sql, RefundJobsRecord job) {
+        int rows = sql.update(PAYMENT_REFUNDS)
+                .set(PAYMENT_REFUNDS.RETURNED_AT, DatabaseClock.NOW)
+                .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
+                .and(PAYMENT_REFUNDS.RETURNED_AT.isNull())
+                .execute();
+        if (rows != 1) {
+            throw new IllegalStateException(
+                    "the business row of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
+        }
+        var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
+                .from(PAYMENT_REFUNDS)
+                .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
+                .fetchSingle();
+        shift(sql, job, new Shift(0, -booked.value1()));
+        return new Money(booked.value2(), booked.value3());
+    }
+
+    /**
+     * What changes on a payment.
+     *
+     * @param released of what was promised, how much is not promised any more
+     * @param refunded how much more was given back; negative for what came back
+     */
+    private record Shift(long released, long refunded) {}
+
+    // The excess is always what is promised and given back beyond what was captured, and nothing else. If it stayed
+    // when a promise is taken back, the payment would offer room that it does not have. It is the first assignment
+    // because MySQL evaluates them from left to right: it must see the sums of before.
+    private static void shift(DSLContext sql, RefundJobsRecord job, Shift by) {
+        int rows = PlainSql.execute(
+                sql,
+                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + ? - "
+                        + "captured_minor), reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? "
+                        + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?",
+                by.refunded() - by.released(),
+                by.released(),
+                by.refunded(),
+                job.getScope(),
+                job.getPaymentId(),
+                by.released(),
+                -by.refunded());
+        if (rows != 1) {
+            throw new IllegalStateException("the reservation of refund " + Jobs.key(job) + " is missing on payment "
+                    + job.getPaymentId() + ": run ./refunds verify");
+        }
+    }
+}

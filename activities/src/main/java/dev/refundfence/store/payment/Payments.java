@@ -1,0 +1,86 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+
+import dev.refundfence.refund.Scope;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.store.database.Transactions;
+import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Registers payments, once each: what was captured never changes afterwards. Thread-safe. */
+public final class Payments {
+
+    private final Transactions transactions;
+
+    /** Over the database of {@code transactions}. */
+    public Payments(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Stores the payment, or says what its id already stands for. May be called again with the same payment. */
+    public RegisterAnswer register(Payment payment) {
+        try {
+            return transactions.run(sql -> insert(sql, payment));
+        } catch (DuplicateKeyException taken) {
+            return find(payment.scope(), payment.paymentId())
+                    .map(stored -> stored.payment().equals(payment)
+                            ? new RegisterAnswer.Same(stored)
+                            : new RegisterAnswer.Conflict(stored))
+                    .orElseGet(() -> new RegisterAnswer.RegisteredAs(idOf(payment)));
+        }
+    }
+
+    /** Null if its owner is another caller. */
+    private @Nullable String idOf(Payment payment) {
+        return transactions
+                .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
+                        .and(PAYMENTS.PROVIDER.eq(payment.at().provider()))
+                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.at().account()))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.at().providerPaymentId()))
+                        .fetchOptional(PAYMENTS.PAYMENT_ID))
+                .orElse(null);
+    }
+
+    /** The payment and its balance as they stand; empty if this caller has none of that id. */
+    public Optional<StoredPayment> find(Scope scope, String paymentId) {
+        PaymentsRecord row = transactions.read(sql -> Balances.find(sql, scope.value(), paymentId));
+        return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /**
+     * Says whether the payment is disputed: then it accepts no new refund and none of its refunds is sent. The payment as it stands now;
+     * empty if this caller has none of that id.
+     */
+    public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
+        return transactions.run(sql -> {
+            sql.update(PAYMENTS)
+                    .set(PAYMENTS.DISPUTED, disputed)
+                    .where(PAYMENTS.SCOPE.eq(scope.value()))
+                    .and(PAYMENTS.PAYMENT_ID.eq(paymentId))
+                    .execute();
+            return Optional.ofNullable(Balances.find(sql, scope.value(), paymentId))
+                    .map(StoredPayment::of);
+        });
+    }
+
+    private static RegisterAnswer insert(DSLContext sql, Payment payment) {
+        sql.insertInto(PAYMENTS)
+                .set(PAYMENTS.SCOPE, payment.scope().value())
+                .set(PAYMENTS.PAYMENT_ID, payment.paymentId())
+                .set(PAYMENTS.PROVIDER, payment.at().provider())
+                .set(PAYMENTS.PROVIDER_ACCOUNT, payment.at().account())
+                .set(PAYMENTS.PROVIDER_PAYMENT_ID, payment.at().providerPaymentId())
+                .set(PAYMENTS.CURRENCY, payment.captured().currency())
+                .set(PAYMENTS.CAPTURED_MINOR, payment.captured().minor())
+                .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
+                .execute();
+        return new RegisterAnswer.Registered(
+                new StoredPayment(payment, 0, 0, 0, Disputes.markIfOpen(sql, payment.at())));
+    }
+}

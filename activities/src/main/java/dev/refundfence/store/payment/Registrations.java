@@ -1,0 +1,85 @@
+package dev.refundfence.store.payment;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.store.database.CommitUnknownException;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes payments in for callers, by whatever door they come. The same payment gets the same answer, also when another account was
+ * configured meanwhile. Thread-safe.
+ */
+public final class Registrations {
+
+    private final Payments payments;
+    private final Function<String, @Nullable String> accounts;
+    private final BiConsumer<String, String> requirePaymentId;
+
+    /**
+     * Over {@code payments}.
+     *
+     * @param accounts the configured account of a provider by its name; null for one that is not configured here
+     * @param requirePaymentId refuses, with an {@link IllegalArgumentException}, what a configured provider has no payments of: its name, and the id
+     */
+    public Registrations(
+            Payments payments,
+            Function<String, @Nullable String> accounts,
+            BiConsumer<String, String> requirePaymentId) {
+        this.payments = payments;
+        this.accounts = accounts;
+        this.requirePaymentId = requirePaymentId;
+    }
+
+    /** Registers the payment, or says what its id stands for. May be called again, also after a {@link CommitUnknownException}. */
+    public RegisterAnswer register(PaymentRequest request) {
+        String currency = request.captured().currency();
+        if (!Money.isInUse(currency)) {
+            String fault = "currency must be one that is in use today, such as EUR; " + currency + " is not";
+            return knownOr(request, new RegisterAnswer.Malformed(PaymentRefusal.CURRENCY_INVALID, fault));
+        }
+        String provider = request.at().provider();
+        String configured = accounts.apply(provider);
+        if (configured == null) {
+            return knownOr(request, new RegisterAnswer.ProviderUnknown(provider));
+        }
+        try {
+            requirePaymentId.accept(provider, request.at().providerPaymentId());
+        } catch (IllegalArgumentException malformed) {
+            return knownOr(
+                    request,
+                    new RegisterAnswer.Malformed(PaymentRefusal.BODY_INVALID, String.valueOf(malformed.getMessage())));
+        }
+        String account =
+                request.at().account() == null ? configured : request.at().account();
+        RegisterAnswer answer = payments.register(payment(request, account));
+        return answer instanceof RegisterAnswer.Conflict conflict && isTheSame(request, conflict.stored())
+                ? new RegisterAnswer.Same(conflict.stored())
+                : answer;
+    }
+
+    private RegisterAnswer knownOr(PaymentRequest request, RegisterAnswer refusal) {
+        return payments.find(request.scope(), request.paymentId())
+                .filter(stored -> isTheSame(request, stored))
+                .<RegisterAnswer>map(RegisterAnswer.Same::new)
+                .orElse(refusal);
+    }
+
+    // Whoever names no account means the one that the payment has, whatever is configured by now.
+    private static boolean isTheSame(PaymentRequest request, StoredPayment stored) {
+        String account = request.at().account() == null
+                ? stored.payment().at().account()
+                : request.at().account();
+        return payment(request, account).equals(stored.payment());
+    }
+
+    private static Payment payment(PaymentRequest request, String account) {
+        return new Payment(
+                request.scope(),
+                request.paymentId(),
+                new Payment.At(request.at().provider(), account, request.at().providerPaymentId()),
+                request.captured());
+    }
+}

@@ -1,0 +1,12 @@
+package dev.refundfence.app.webhook;
+
+import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+
+/**
+ * Where the events of one provider come in.
+ *
+ * @param teller whose events they are
+ * @param reader knows them from forged ones
+ */
+public record WebhookEndpoint(Teller teller, WebhookReader reader) {}

@@ -1,0 +1,78 @@
+package dev.refundfence.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.Providers;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+
+/** That the rounds are made whatever else runs. */
+class PeriodicTasksTest {
+
+    @EnableScheduling
+    static class Scheduling {}
+
+    /** Is away, and tells that it was asked. */
+    private static final class Away extends AbstractDataSource {
+        private final CountDownLatch asked = new CountDownLatch(1);
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            asked.countDown();
+            throw new SQLException("away");
+        }
+
+        @Override
+        public Connection getConnection(String user, String password) throws SQLException {
+            return getConnection();
+        }
+    }
+
+    @Test
+    void long_pass_of_the_sweep_stops_no_round() throws InterruptedException {
+        // As Spring Boot makes it where threads are virtual.
+        SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
+        scheduler.setVirtualThreads(true);
+        CountDownLatch sweeping = new CountDownLatch(1);
+        CountDownLatch swept = new CountDownLatch(1);
+        Away database = new Away();
+        try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+            context.registerBean("taskScheduler", SimpleAsyncTaskScheduler.class, () -> scheduler);
+            context.register(Scheduling.class);
+            context.registerBean(PeriodicTasks.class, () -> rounds(new Transactions(database)));
+            scheduler.start();
+            var unused = scheduler.scheduleWithFixedDelay(() -> sweep(sweeping, swept), Duration.ofDays(1));
+            assertThat(sweeping.await(10, TimeUnit.SECONDS)).isTrue();
+            context.refresh();
+            assertThat(database.asked.await(10, TimeUnit.SECONDS)).isTrue();
+            swept.countDown();
+        }
+    }
+
+    private static PeriodicTasks rounds(Transactions transactions) {
+        RateLimits budgets =
+                new RateLimits(Map.of(), new ProviderControls(transactions), (provider, rate, why) -> true);
+        return new PeriodicTasks(budgets, new ServerIdentity(transactions), new Providers(Map.of()));
+    }
+
+    private static void sweep(CountDownLatch sweeping, CountDownLatch swept) {
+        sweeping.countDown();
+        try {
+            swept.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

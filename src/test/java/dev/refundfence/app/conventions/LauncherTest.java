@@ -1,0 +1,133 @@
+package dev.refundfence.app.conventions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.Main;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LauncherTest {
+    private static final Path LAUNCHER = Path.of(System.getProperty("refunds.home"), "refunds");
+
+    @Test
+    void command_that_does_not_exist_is_refused_before_anything_is_built() throws Exception {
+        Process launcher = run("refund-everything");
+
+        assertThat(text(launcher))
+                .contains("there is no command refund-everything", "usage: ./refunds")
+                .doesNotContain("JDK", "building");
+        assertThat(launcher.waitFor()).isEqualTo(2);
+    }
+
+    @Test
+    void no_command_is_a_usage_error_with_the_commands() throws Exception {
+        Process launcher = run();
+
+        assertThat(text(launcher)).contains("demo", "up, down");
+        assertThat(launcher.waitFor()).isEqualTo(2);
+    }
+
+    @Test
+    void every_command_of_the_command_line_is_let_through_and_named_in_the_help() throws IOException {
+        Set<String> commands = Main.commandLine().getSubcommands().keySet();
+        List<String> letThrough = Files.readAllLines(LAUNCHER).stream()
+                .filter(line -> line.contains("| generate-completion |"))
+                .flatMap(line -> Stream.of(line.strip().split("[ |)]+")))
+                .toList();
+
+        assertThat(letThrough).containsAll(commands);
+        assertThat(text(run("--help")).split("[ ,\n]+"))
+                .containsAll(commands.stream()
+                        .filter(command -> !command.equals("generate-completion"))
+                        .toList());
+    }
+
+    @Test
+    void builds_again_only_after_a_change_and_a_deleted_file_is_one(@TempDir Path home) throws Exception {
+        Path source = project(
+                home,
+                "mkdir -p src/target ledger/target; touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar");
+
+        assertThat(in(home, "build")).contains("building").endsWith("exit 0");
+        assertThat(in(home, "build")).doesNotContain("building");
+        Files.delete(source);
+        assertThat(in(home, "build")).contains("building");
+    }
+
+    @Test
+    void classes_of_a_users_build_are_compiled_again_with_the_checkers_and_a_finding_fails_the_run(@TempDir Path home)
+            throws Exception {
+        project(home, """
+        case "$*" in
+          *-Dquick*) mkdir -p src/target/classes ;;
+          *) [ -d src/target/classes ] || { echo '[ERROR] NullAway'; exit 1; } ;;
+        esac
+        """);
+
+        assertThat(in(home, "build")).endsWith("exit 0");
+        assertThat(in(home, "test")).contains("NullAway").endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
+    }
+
+    @Test
+    void serve_migrates_first_and_runs_without_the_migration_password(@TempDir Path home) throws Exception {
+        project(home, "exit 0");
+        for (String tool : List.of("java", "javac")) {
+            Path file = Files.writeString(
+                    home.resolve("bin/" + tool), "#!/bin/sh\necho \"$* [$REFUNDS_DB_MIGRATION_PASSWORD]\"");
+            assertThat(file.toFile().setExecutable(true)).isTrue();
+        }
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
+
+        assertThat(in(
+                        home,
+                        "serve",
+                        Map.of(
+                                "JAVA_HOME",
+                                "" + home,
+                                "REFUNDS_DB_MIGRATION_USER",
+                                "owner",
+                                "REFUNDS_DB_MIGRATION_PASSWORD",
+                                "secret")))
+                .containsSubsequence("migrate [secret]", "serve []");
+    }
+
+    /** The launcher, a script in Maven's place, and one source file, which is returned. */
+    private static Path project(Path home, String script) throws IOException {
+        Path maven =
+                Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("mvn"), "#!/bin/sh\n" + script);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        Files.copy(LAUNCHER, home.resolve("refunds"));
+        return Files.createFile(
+                Files.createDirectories(home.resolve("src/main")).resolve("A.java"));
+    }
+
+    private static String in(Path home, String command) throws Exception {
+        return in(home, command, Map.of());
+    }
+
+    private static String in(Path home, String command, Map<String, String> environment) throws Exception {
+        ProcessBuilder run = new ProcessBuilder("sh", "refunds", command).directory(home.toFile());
+        run.environment().putAll(environment);
+        run.environment().compute("PATH", (name, path) -> home.resolve("bin") + ":" + path);
+        Process launcher = run.redirectErrorStream(true).start();
+        return text(launcher) + "exit " + launcher.waitFor();
+    }
+
+    private static Process run(String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", LAUNCHER.toString());
+        builder.command().addAll(List.of(arguments));
+        return builder.redirectErrorStream(true).start();
+    }
+
+    private static String text(Process launcher) throws IOException {
+        return new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}

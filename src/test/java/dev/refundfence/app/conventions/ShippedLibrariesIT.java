@@ -1,0 +1,42 @@
+package dev.refundfence.app.conventions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Maven 3.8 compares a download only with the repository's own checksum. */
+class ShippedLibrariesIT {
+
+    private static final Path HOME = Path.of(System.getProperty("refunds.home"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"src/target/refunds-exec.jar", "ledger/target/ledger-exec.jar"})
+    void every_library_in_the_jar_has_its_pinned_checksum(String file) throws Exception {
+        List<String> shipped = new ArrayList<>();
+        try (ZipFile jar = new ZipFile(HOME.resolve(file).toFile())) {
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                if (entry.getName().endsWith(".jar") && !entry.getName().endsWith("-SNAPSHOT.jar")) {
+                    byte[] sum = MessageDigest.getInstance("SHA-256")
+                            .digest(jar.getInputStream(entry).readAllBytes());
+                    shipped.add(HexFormat.of().formatHex(sum) + "  "
+                            + Path.of(entry.getName()).getFileName());
+                }
+            }
+        }
+        assertThat(shipped).isNotEmpty();
+        shipped.removeAll(Files.readAllLines(HOME.resolve(".mvn/shipped.sha256")));
+        assertThat(shipped)
+                .as("if you changed their versions: .ci/pin jars >.mvn/shipped.sha256")
+                .isEmpty();
+    }
+}

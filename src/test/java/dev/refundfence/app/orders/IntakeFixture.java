@@ -1,0 +1,194 @@
+package dev.refundfence.app.orders;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.Problems;
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerPayment;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.SeenNonces;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.review.RefundQueries;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The intake alone, over a real database and real HTTP, with the defaults of the application and without Temporal. */
+final class IntakeFixture implements AutoCloseable {
+
+    static final String SHOP = "web-shop";
+    static final String OTHER = "other-shop";
+    static final String SLOW = "slow-shop";
+
+    private static final List<String> CLIENTS = List.of(SHOP, OTHER, SLOW);
+
+    private static IntakeFixture shared;
+
+    private final BlockingQueue<RefundRequest> started = new LinkedBlockingQueue<>();
+
+    /** Every answer that was counted. */
+    final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
+
+    private final DelegatingDataSource database = new DelegatingDataSource();
+    private volatile boolean losesDatabase;
+
+    final JdbcClient sql;
+    final HikariDataSource pool;
+    private final ConfigurableApplicationContext context;
+
+    // No @Configuration: the whole application would find it beside its own and have no Temporal.
+    @EnableAutoConfiguration(
+            excludeName = {
+                "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration",
+                // It locks every door for which nobody made another rule; in the application the desk makes one.
+                "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration",
+                "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
+            })
+    @EnableConfigurationProperties(RefundsProperties.class)
+    @Import({OrdersConfiguration.class, PaymentsController.class, RefundsController.class, Problems.class})
+    static class Rooms {}
+
+    IntakeFixture(DatabaseServer server) {
+        SchemaAccess access = server.freshSchema();
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
+        database.setTargetDataSource(pool);
+        sql = JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+        context = new SpringApplicationBuilder(Rooms.class)
+                .initializers(
+                        empty -> furnish((GenericApplicationContext) empty, new Transactions(database, this::hear)))
+                .run(settings());
+    }
+
+    private void furnish(GenericApplicationContext beans, Transactions transactions) {
+        RefundQueries refunds = new RefundQueries(transactions);
+        Payments payments = new Payments(transactions);
+        put(beans, RefundQueries.class, () -> refunds);
+        put(beans, Payments.class, () -> payments);
+        put(
+                beans,
+                Registrations.class,
+                () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
+        put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerGateway.CONTRACT));
+        put(beans, Cancellations.class, () -> new Cancellations(transactions));
+        put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
+        put(beans, WorkflowWaker.class, () -> new WorkflowWaker(started::add, refund -> {}, refunds));
+    }
+
+    private void hear(MetricEvent news) {
+        if (news instanceof MetricEvent.Asked asked) {
+            counted.add(asked.answer());
+            if (losesDatabase) {
+                database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
+            }
+        }
+    }
+
+    /** Makes a request during which the database goes away: after acceptance has decided, and before the caller hears it. */
+    OrdersCaller.Said losingDatabase(Supplier<OrdersCaller.Said> request) {
+        losesDatabase = true;
+        try {
+            return request.get();
+        } finally {
+            losesDatabase = false;
+            database.setTargetDataSource(pool);
+        }
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized IntakeFixture shared() {
+        if (shared == null) {
+            shared = new IntakeFixture(DatabaseServer.shared());
+        }
+        return shared;
+    }
+
+    private static <T> void put(GenericApplicationContext beans, Class<T> type, Supplier<T> bean) {
+        beans.registerBean(type, bean);
+    }
+
+    private static void requirePaymentId(String provider, String payment) {
+        LedgerPayment.of(payment);
+    }
+
+    private static String account(String provider) {
+        return provider.equals("ledger") ? "default" : null;
+    }
+
+    private static String[] settings() {
+        List<String> settings = new java.util.ArrayList<>(List.of(
+                "--server.port=0",
+                "--management.server.port=-1",
+                "--management.endpoint.health.validate-group-membership=false",
+                "--refunds.clients." + SLOW + ".requests-per-second=1"));
+        // One machine asks for a thousand refunds here; how often a client may is a question of its own.
+        settings.add("--refunds.clients." + SHOP + ".requests-per-second=100000");
+        CLIENTS.forEach(client -> settings.add("--refunds.clients." + client + ".secrets[0]=" + secretOf(client)));
+        return settings.toArray(String[]::new);
+    }
+
+    OrdersCaller as(String client) {
+        return new OrdersCaller(
+                "http://127.0.0.1:"
+                        + ((WebServerApplicationContext) context).getWebServer().getPort(),
+                client,
+                secretOf(client));
+    }
+
+    private static String secretOf(String client) {
+        return (client + "-").repeat(40).substring(0, 40);
+    }
+
+    <T> T bean(String name, Class<T> type) {
+        return context.getBean(name, type);
+    }
+
+    /** Returns when the workflow of that refund was told to start. */
+    void awaitStart(String operationKey) throws InterruptedException {
+        RefundRequest told;
+        do {
+            told = Objects.requireNonNull(started.poll(10, TimeUnit.SECONDS), "nobody told the workflow");
+        } while (!told.key().operationKey().value().equals(operationKey));
+    }
+
+    long count(String query) {
+        return sql.sql(query).query(Long.class).single();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        pool.close();
+    }
+}

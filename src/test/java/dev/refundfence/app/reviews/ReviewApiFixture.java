@@ -1,0 +1,275 @@
+package dev.refundfence.app.reviews;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.Problems;
+import dev.refundfence.app.RateLimits;
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.ledger.LedgerSettings;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.StackOperators;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import dev.refundfence.store.ForcedWrites;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.security.crypto.bcrypt.BCrypt;
+
+/** The desk alone, over a real database and real HTTP, with Temporal away; and refunds in review. */
+final class ReviewApiFixture implements AutoCloseable {
+
+    static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
+    static final Scope SHOP = new Scope("desk-shop");
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static final LedgerGateway LEDGER = new LedgerGateway(new LedgerSettings(
+            URI.create("http://127.0.0.1:1"), "default", new Signer("refunds", SigningSecret.of(SECRET))));
+    private static final ProviderContract CONTRACT = LEDGER.contract();
+    private static ReviewApiFixture shared;
+
+    private final SchemaAccess access = DatabaseServer.shared().freshSchema();
+    private final HikariDataSource pool;
+    private final Transactions transactions;
+    private final ConfigurableApplicationContext context;
+    final JdbcClient sql;
+    /** What Temporal was told to hold, in calls a second by provider. */
+    final Map<String, Double> held = new ConcurrentHashMap<>();
+
+    // No @Configuration: the whole application would find it beside its own and have no Temporal.
+    @EnableAutoConfiguration(
+            excludeName = {
+                "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
+            })
+    @EnableConfigurationProperties(RefundsProperties.class)
+    @Import({
+        DeskConfiguration.class,
+        ReviewController.class,
+        SettlementController.class,
+        BulkController.class,
+        EventsController.class,
+        ProvidersController.class,
+        Problems.class
+    })
+    static class Rooms {}
+
+    private boolean holds(String provider, double callsPerSecond, String why) {
+        held.put(provider, callsPerSecond);
+        return true;
+    }
+
+    private static void away(RefundRequest refund) {
+        throw new IllegalStateException("Temporal is away");
+    }
+
+    ReviewApiFixture() {
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
+        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
+        transactions = new Transactions(pool);
+        // Not of the pool, whose statements nobody commits here.
+        sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
+        context = new SpringApplicationBuilder(Rooms.class)
+                .initializers(empty -> {
+                    var beans = (org.springframework.context.support.GenericApplicationContext) empty;
+                    RefundQueries refunds = new RefundQueries(transactions);
+                    beans.registerBean(Reviews.class, () -> new Reviews(transactions));
+                    beans.registerBean(RefundQueries.class, () -> refunds);
+                    // What is answered must not depend on Temporal.
+                    beans.registerBean(
+                            WorkflowWaker.class,
+                            () -> new WorkflowWaker(ReviewApiFixture::away, ReviewApiFixture::away, refunds));
+                    beans.registerBean(
+                            Resolutions.class, () -> new Resolutions(transactions, ReviewApiFixture::contract));
+                    beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
+                    ProviderControls switches = new ProviderControls(transactions);
+                    beans.registerBean(ProviderControls.class, () -> switches);
+                    beans.registerBean(ServerIdentity.class, () -> new ServerIdentity(transactions));
+                    beans.registerBean(
+                            RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), switches, this::holds));
+                    beans.registerBean(EvidenceInbox.class, () -> new EvidenceInbox(transactions));
+                    beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
+                })
+                .run(settings().entrySet().stream()
+                        .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
+                        .toArray(String[]::new));
+    }
+
+    private static Map<String, String> settings() {
+        return Map.ofEntries(
+                Map.entry("server.port", "0"),
+                // So that a test can come from another address.
+                Map.entry("server.forward-headers-strategy", "native"),
+                Map.entry("management.server.port", "-1"),
+                Map.entry("management.endpoint.health.validate-group-membership", "false"),
+                Map.entry("refunds.review.four-eyes-above.TWD", "1000"),
+                Map.entry("refunds.operators[0].name", "ann"),
+                Map.entry("refunds.operators[0].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[0].roles", "reviewer,approver"),
+                Map.entry("refunds.operators[1].name", "Bob"),
+                Map.entry("refunds.operators[1].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[1].roles", "reviewer,approver"),
+                Map.entry("refunds.operators[2].name", "vera"),
+                Map.entry("refunds.operators[2].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[2].roles", "viewer"),
+                Map.entry("refunds.operators[3].name", "rita"),
+                Map.entry("refunds.operators[3].password", "{bcrypt}" + BCrypt.hashpw(SECRET, BCrypt.gensalt())),
+                Map.entry("refunds.operators[3].roles", "reviewer"));
+    }
+
+    private static ProviderContract contract(String provider) {
+        return provider.equals("ledger") ? CONTRACT : null;
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized ReviewApiFixture shared() {
+        if (shared == null) {
+            shared = new ReviewApiFixture();
+        }
+        return shared;
+    }
+
+    /** Runs the command line against this desk. {@code home}: a temporary folder. */
+    String command(Path home, String operator, Object... arguments) throws IOException {
+        Path stack = Files.createDirectories(home.resolve(".cache/stack"));
+        Files.write(StackOperators.file(stack), List.of(operator, SECRET, operator, SECRET));
+        CommandFixture commands = new CommandFixture(home, Map.of("application", "http://127.0.0.1:" + port()));
+        try (commands) {
+            return Commands.refunds(arguments);
+        }
+    }
+
+    Caller as(String operator) {
+        return new Caller(port(), operator, SECRET);
+    }
+
+    int port() {
+        return ((WebServerApplicationContext) context).getWebServer().getPort();
+    }
+
+    /** A refund of that much that a person must decide about; its send was begun two hours ago. Answers its key. */
+    String inReview(long minor, String currency) {
+        String name = "r-" + NUMBER.incrementAndGet();
+        new Payments(transactions)
+                .register(new Payment(
+                        SHOP,
+                        "pay-" + name,
+                        new Payment.At("ledger", "default", "w/" + name),
+                        new Money(minor, currency)));
+        AcceptAnswer.Accepted accepted =
+                (AcceptAnswer.Accepted) new RefundIntake(transactions, ReviewApiFixture::contract)
+                        .accept(new RefundRequest(
+                                new RefundKey(SHOP, new OperationKey(name)),
+                                "pay-" + name,
+                                new Money(minor, currency),
+                                RefundRequest.Extras.NONE));
+        toReview(accepted.refund().jobId(), NextAction.SEND);
+        return name;
+    }
+
+    /** Claims it and begins the call, hears nothing, and asks a person. */
+    void toReview(long jobId, NextAction call) {
+        Duration lease = Duration.ofSeconds(30);
+        Fence fence = new Claims(transactions, new Claims.Holder("w", lease), provider -> "default")
+                .claim(new RefundQueries(transactions).request(jobId).key(), UUID.randomUUID(), provider -> true)
+                .fence();
+        new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
+                .begin(fence, call, order -> "request");
+        new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
+                .review(fence, ReviewReason.OUTCOME_UNKNOWN);
+        sendsWereBegun(jobId, "2 HOUR");
+    }
+
+    void sendsWereBegun(long jobId, String ago) {
+        sql.sql("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
+                        + " WHERE called_at IS NOT NULL AND job_id = ?")
+                .param(jobId)
+                .update();
+        sql.sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago + " WHERE id = ?")
+                .param(jobId)
+                .update();
+    }
+
+    long job(String key) {
+        return sql.sql("SELECT id FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(Long.class)
+                .single();
+    }
+
+    String state(String key) {
+        return sql.sql("SELECT state FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+    }
+
+    String providerKey(String key) {
+        return sql.sql("SELECT provider_key FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+    }
+
+    String lastActor(String key) {
+        return sql.sql("SELECT actor FROM refund_transitions WHERE job_id = ? ORDER BY id DESC LIMIT 1")
+                .param(job(key))
+                .query(String.class)
+                .single();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        pool.close();
+    }
+}
