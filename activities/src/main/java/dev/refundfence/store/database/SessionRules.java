@@ -14,11 +14,11 @@ import org.jooq.Record;
  * @param zoneOffset its distance from UTC in seconds
  * @param lockWait how many seconds a statement waits for a lock
  */
-record SessionRules(boolean readOnly, String isolation, String zone, long zoneOffset, long lockWait) {
+public record SessionRules(boolean readOnly, String isolation, String zone, long zoneOffset, long lockWait) {
 
     private static final int LONGEST_LOCK_WAIT = 3;
 
-    static SessionRules read(DSLContext sql) {
+    public static SessionRules read(DSLContext sql) {
         Record session = sql.fetchSingle("SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level,"
                 + " @@session.time_zone AS zone,"
                 + " TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,"
@@ -32,7 +32,7 @@ record SessionRules(boolean readOnly, String isolation, String zone, long zoneOf
     }
 
     /** What breaks a rule, each with its fix. */
-    List<String> faults() {
+    public List<String> faults() {
         List<String> faults = new ArrayList<>();
         if (readOnly) {
             faults.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");

@@ -68,7 +68,7 @@ public final class FencedWrites {
     }
 
     /** With other policies, for tests that walk through every decision. */
-    WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
+    public WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
         WriteAnswer answer;
         try {
             answer = transactions.end(sql -> write(sql, fence, open, closed));
@@ -112,7 +112,7 @@ public final class FencedWrites {
         });
     }
 
-    interface Policy<T> {
+    public interface Policy<T> {
         T judge(LockedRefund refund, ProviderContract contract);
     }
 
@@ -126,7 +126,7 @@ public final class FencedWrites {
         return contract;
     }
 
-    static Decision judgeOpen(LockedRefund refund, ProviderContract contract) {
+    public static Decision judgeOpen(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = EvidenceFold.fold(history.observations(), history.lastOutcome());
         Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
@@ -138,7 +138,7 @@ public final class FencedWrites {
                 : decision;
     }
 
-    static VerifyDecision judgeClosed(LockedRefund refund, ProviderContract contract) {
+    public static VerifyDecision judgeClosed(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         Set<Observation> unread = history.unread().keySet();
         var closed = new VerifyPolicy.Closed(

@@ -22,7 +22,7 @@ public record ProviderControl(
         @Nullable Instant changedAt) {
 
     /** Nobody ever switched anything. */
-    static ProviderControl untouched(String provider) {
+    public static ProviderControl untouched(String provider) {
         return new ProviderControl(provider, false, null, null, null, null);
     }
 
