@@ -30,7 +30,7 @@ final class CallSteps {
                     () -> choices.name(i) + " begins its call, the COMMIT's answer is lost, and it calls nobody",
                     next -> {
                         begin(next, i);
-                        next.workers[i].hears(Answer.UNKNOWN);
+                        next.workers[i].hears(CallOutcome.UNKNOWN);
                     });
         }
     }
@@ -43,7 +43,7 @@ final class CallSteps {
         if (setting.keeps(Guard.BEGIN_ONCE) && world.rows[worker.attempt].called) {
             return Reason.ALREADY_BEGUN;
         }
-        boolean send = worker.kind == Kind.SEND;
+        boolean send = worker.kind == ClaimKind.SEND;
         if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0 && !world.job.state.isClosed()) {
             return Reason.UNREAD_EVIDENCE;
         }
@@ -86,7 +86,7 @@ final class CallSteps {
 
     /** What no begin-call may let through is judged here from the state, whatever the checks before said. */
     private void begun(World world, Worker worker, Row row) {
-        boolean send = worker.kind == Kind.SEND;
+        boolean send = worker.kind == ClaimKind.SEND;
         if (row.called) {
             world.breaches(Breach.CALLED_TWICE);
         }
@@ -127,17 +127,17 @@ final class CallSteps {
     /** One exchange at most. The lease may have passed meanwhile: nothing stops a request, and that is the point. */
     private void call(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
-        if (worker.kind != Kind.SEND && setting.contract() == Contract.NO_LOOK_UP) {
+        if (worker.kind != ClaimKind.SEND && setting.contract() == Contract.NO_LOOK_UP) {
             choices.step(
                     () -> choices.name(i) + " has no way to ask the provider",
-                    next -> next.workers[i].hears(Answer.UNKNOWN));
+                    next -> next.workers[i].hears(CallOutcome.UNKNOWN));
             return;
         }
         if (worker.stalled) {
             choices.step(
                     () -> choices.name(i) + " sees that too much time has passed since begin-call, and sends nothing",
-                    next -> next.workers[i].hears(Answer.UNKNOWN));
-        } else if (worker.kind == Kind.SEND) {
+                    next -> next.workers[i].hears(CallOutcome.UNKNOWN));
+        } else if (worker.kind == ClaimKind.SEND) {
             send(world, i, choices);
         } else {
             lookUp(world, i, choices);
@@ -146,23 +146,23 @@ final class CallSteps {
             choices.fault(
                     Fault.UNREACHABLE,
                     () -> choices.name(i) + " cannot connect: not sent",
-                    next -> next.workers[i].hears(Answer.NOT_SENT));
+                    next -> next.workers[i].hears(CallOutcome.NOT_SENT));
             choices.fault(
                     Fault.THROTTLE,
                     () -> choices.name(i) + " is turned away with a Retry-After",
-                    next -> next.workers[i].hears(Answer.THROTTLED));
+                    next -> next.workers[i].hears(CallOutcome.THROTTLED));
         }
     }
 
     private void lookUp(World world, int i, Choices<World> choices) {
-        Answer answer = world.provider.lookedUp();
+        CallOutcome answer = world.provider.lookedUp();
         choices.step(
                 () -> choices.name(i) + " looks the refund up and hears: " + answer.word(),
                 next -> next.workers[i].hears(answer));
         choices.fault(
                 Fault.LOST_REPLY,
                 () -> choices.name(i) + " looks the refund up and hears no answer",
-                next -> next.workers[i].hears(Answer.UNKNOWN));
+                next -> next.workers[i].hears(CallOutcome.UNKNOWN));
     }
 
     private void send(World world, int i, Choices<World> choices) {
@@ -177,14 +177,14 @@ final class CallSteps {
         choices.fault(
                 Fault.LOST_REQUEST,
                 () -> choices.name(i) + " sends the order, which is lost; it hears nothing",
-                next -> next.workers[i].hears(Answer.UNKNOWN));
+                next -> next.workers[i].hears(CallOutcome.UNKNOWN));
         if (!world.provider.wireIsFull()) {
             choices.fault(
                     Fault.DELAY,
                     () -> choices.name(i) + " sends the order, which stays on the wire; it hears nothing",
                     next -> {
                         next.provider.delay(setting.keyOf(next.workers[i]));
-                        next.workers[i].hears(Answer.UNKNOWN);
+                        next.workers[i].hears(CallOutcome.UNKNOWN);
                     });
         }
     }
@@ -200,11 +200,11 @@ final class CallSteps {
                         + ") and its reply is lost",
                 next -> {
                     receive(next, i, verdict);
-                    next.workers[i].hears(Answer.UNKNOWN);
+                    next.workers[i].hears(CallOutcome.UNKNOWN);
                 });
     }
 
-    private Answer receive(World world, int i, Verdict verdict) {
+    private CallOutcome receive(World world, int i, Verdict verdict) {
         return world.provider.receives(setting.keyOf(world.workers[i]), setting.contract(), verdict);
     }
 

@@ -26,7 +26,7 @@ final class ClaimSteps {
     }
 
     /** A COMMIT without an answer was either carried out or not, and the worker cannot tell which. */
-    private void askFor(Kind kind, World world, int i, Choices<World> choices) {
+    private void askFor(ClaimKind kind, World world, int i, Choices<World> choices) {
         int id = world.freshClaimId();
         int attempt = world.job.attempt + 1;
         choices.step(() -> choices.name(i) + claims(world, attempt, kind), next -> claim(next, i, id));
@@ -83,12 +83,12 @@ final class ClaimSteps {
     }
 
     /** Whoever takes over does not know what the one before has begun, so it asks first. */
-    private Kind kindOfNext(World world) {
+    private ClaimKind kindOfNext(World world) {
         return switch (world.job.state) {
             case READY -> world.job.next;
-            case RUNNING -> setting.keeps(Guard.RECONCILE_FIRST) ? Kind.RECONCILE : world.job.next;
+            case RUNNING -> setting.keeps(Guard.RECONCILE_FIRST) ? ClaimKind.RECONCILE : world.job.next;
             case SUCCEEDED, FAILED, MANUAL_REVIEW, RETURNED, CANCELLED ->
-                setting.keeps(Guard.CLOSED_IS_LOOKED_UP) ? Kind.VERIFY : world.job.next;
+                setting.keeps(Guard.CLOSED_IS_LOOKED_UP) ? ClaimKind.VERIFY : world.job.next;
         };
     }
 
@@ -119,7 +119,7 @@ final class ClaimSteps {
         return job.claimId == 0 ? "not_due" : "busy";
     }
 
-    private static void take(World world, int id, Kind kind) {
+    private static void take(World world, int id, ClaimKind kind) {
         Job job = world.job;
         if (job.claimId != 0) {
             world.rows[job.attempt].endedAs = Cause.TAKEN_OVER.word();
@@ -129,7 +129,7 @@ final class ClaimSteps {
         job.claimId = id;
         job.leaseOver = false;
         job.claimOld = false;
-        job.next = kind == Kind.SEND ? Kind.SEND : Kind.RECONCILE;
+        job.next = kind == ClaimKind.SEND ? ClaimKind.SEND : ClaimKind.RECONCILE;
         if (!job.state.isClosed()) {
             job.state = RefundState.RUNNING;
         }
@@ -137,7 +137,7 @@ final class ClaimSteps {
         world.rows[job.attempt].kind = kind;
     }
 
-    private static String claims(World world, int attempt, Kind kind) {
+    private static String claims(World world, int attempt, ClaimKind kind) {
         String verb = world.job.claimId != 0 ? " takes over with attempt " : " claims attempt ";
         return verb + attempt + " (" + kind.word() + ")";
     }

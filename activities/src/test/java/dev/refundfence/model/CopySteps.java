@@ -30,7 +30,7 @@ final class CopySteps {
                 () -> choices.name(i) + " crashes, and runs the whole workflow task again with the same claim id",
                 next -> next.workers[i].startsAgain());
         if (worker.phase == Worker.Phase.CALLING
-                && worker.kind == Kind.SEND
+                && worker.kind == ClaimKind.SEND
                 && !worker.stalled
                 && !world.provider.wireIsFull()) {
             choices.fault(
@@ -67,7 +67,7 @@ final class CopySteps {
                 next -> {
                     Worker twin = copyOf(next, i);
                     twin.goesToWrite();
-                    twin.answer = saysNotSent ? Answer.NOT_SENT : Answer.NONE;
+                    twin.answer = saysNotSent ? CallOutcome.NOT_SENT : CallOutcome.NONE;
                 });
     }
 

@@ -14,7 +14,7 @@ final class Evidence {
     static Evidence stored(World world) {
         int set = world.events;
         for (int attempt = 1; attempt <= World.ATTEMPTS; attempt++) {
-            if (world.rows[attempt].heard.isHeard()) {
+            if (world.rows[attempt].heard.isEvidence()) {
                 set |= bit(attempt);
             }
         }
@@ -39,12 +39,12 @@ final class Evidence {
         return (set & event.bit()) != 0;
     }
 
-    boolean says(Answer answer) {
+    boolean says(CallOutcome answer) {
         return (set & replies(world, answer)) != 0;
     }
 
     /** The set of all replies that say so. */
-    static int replies(World world, Answer answer) {
+    static int replies(World world, CallOutcome answer) {
         int replies = 0;
         for (int attempt = 1; attempt <= world.job.attempt; attempt++) {
             replies |= world.rows[attempt].heard == answer ? bit(attempt) : 0;
@@ -57,7 +57,7 @@ final class Evidence {
     }
 
     boolean succeededFirst() {
-        return says(Answer.SUCCEEDED) || has(Event.SUCCESS_PROOF);
+        return says(CallOutcome.SUCCEEDED) || has(Event.SUCCESS_PROOF);
     }
 
     /** A success that no failure has undone. */
@@ -66,19 +66,19 @@ final class Evidence {
     }
 
     boolean succeededAnew() {
-        return says(Answer.SUCCEEDED_ANEW);
+        return says(CallOutcome.SUCCEEDED_ANEW);
     }
 
     /** The refund under the first id failed, or its money came back. */
     boolean failed() {
-        return says(Answer.FAILED) || has(Event.FAILURE_PROOF);
+        return says(CallOutcome.FAILED) || has(Event.FAILURE_PROOF);
     }
 
     boolean hints() {
         return has(Event.SUCCESS_HINT) || has(Event.FAILURE_HINT);
     }
 
-    boolean saysOnly(Answer answer) {
+    boolean saysOnly(CallOutcome answer) {
         return set == replies(world, answer);
     }
 }

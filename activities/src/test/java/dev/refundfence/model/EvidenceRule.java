@@ -45,21 +45,22 @@ record EvidenceRule(Setting setting) {
         boolean waits = job.notBefore && !hasUnreadProof(world) && setting.keeps(Guard.NOT_BEFORE);
         job.due = waits && job.due != Due.NOW ? Due.AFTER_RETRY_AFTER : Due.NOW;
         if (!job.state.isClosed() || setting.keeps(Guard.CLOSED_IS_LOOKED_UP)) {
-            job.next = Kind.RECONCILE;
+            job.next = ClaimKind.RECONCILE;
         }
     }
 
     /** All that bears on the outcome of an open refund, or contradicts how it is closed. Events name the provider's first refund. */
     private int whatMatters(World world) {
         int successes =
-                Evidence.replies(world, Answer.SUCCEEDED) | Event.SUCCESS_PROOF.bit() | Event.SUCCESS_HINT.bit();
-        int failures = Evidence.replies(world, Answer.FAILED) | Event.FAILURE_PROOF.bit() | Event.FAILURE_HINT.bit();
+                Evidence.replies(world, CallOutcome.SUCCEEDED) | Event.SUCCESS_PROOF.bit() | Event.SUCCESS_HINT.bit();
+        int failures =
+                Evidence.replies(world, CallOutcome.FAILED) | Event.FAILURE_PROOF.bit() | Event.FAILURE_HINT.bit();
         if (!setting.keeps(Guard.DECLINED_IS_NOT_FAILED)) {
-            failures |= Evidence.replies(world, Answer.DECLINED);
+            failures |= Evidence.replies(world, CallOutcome.DECLINED);
         }
-        int anew = Evidence.replies(world, Answer.SUCCEEDED_ANEW);
+        int anew = Evidence.replies(world, CallOutcome.SUCCEEDED_ANEW);
         return switch (world.job.state) {
-            case READY, RUNNING, MANUAL_REVIEW -> ~Evidence.replies(world, Answer.NOT_FOUND);
+            case READY, RUNNING, MANUAL_REVIEW -> ~Evidence.replies(world, CallOutcome.NOT_FOUND);
             case SUCCEEDED -> world.job.bookedAnew ? successes : (failures | anew);
             case FAILED -> successes | anew;
             case RETURNED, CANCELLED -> 0;

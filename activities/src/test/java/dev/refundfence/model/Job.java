@@ -5,7 +5,7 @@ import dev.refundfence.refund.RefundState;
 /** The refund's row, its payment's row and its business rows. */
 final class Job {
     RefundState state = RefundState.READY;
-    Kind next = Kind.SEND;
+    ClaimKind next = ClaimKind.SEND;
     int attempt;
     /** 0 is null. */
     int claimId;
@@ -34,7 +34,7 @@ final class Job {
 
     void code(Codec codec) {
         state = codec.word(state, Worker.STATES);
-        next = codec.word(next, Kind.ALL);
+        next = codec.word(next, ClaimKind.ALL);
         attempt = codec.bits(attempt, 3);
         claimId = codec.bits(claimId, 3);
         leaseOver = codec.flag(leaseOver);

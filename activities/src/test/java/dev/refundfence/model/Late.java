@@ -47,18 +47,18 @@ final class Late {
                 hold(world, begin.holder());
                 calls.begin(world, 0);
             }
-            case Operation.Hear hear -> {
+            case Operation.StoreResult hear -> {
                 hold(world, hear.holder());
-                world.workers[0].answer = hear.answer();
+                world.workers[0].answer = hear.outcome();
                 receipts.stored(world, 0);
             }
             case Operation.Write wanted -> {
                 hold(world, wanted.holder());
-                write.commit(world, 0, wanted.resolve());
+                write.commit(world, 0, wanted.decision());
             }
-            case Operation.Resolving resolving -> resolve(world, resolving);
+            case Operation.Resolve resolving -> resolve(world, resolving);
             case Operation.Cancel cancel -> cancel(world, cancel);
-            case Operation.Tell tell -> outside.arrives(world, tell.event());
+            case Operation.StoreEvent tell -> outside.arrives(world, tell.event());
             case Operation.Pass pass -> throw new IllegalArgumentException("time does not come late: " + pass);
         }
     }
@@ -67,7 +67,7 @@ final class Late {
         world.workers[0].holds(holder.attempt(), holder.claim(), holder.kind());
     }
 
-    private void resolve(World world, Operation.Resolving resolving) {
+    private void resolve(World world, Operation.Resolve resolving) {
         String answer = judge(world, resolving);
         world.trace.add(0, () -> resolving, () -> answer);
         if (answer.equals("applied")) {
@@ -76,8 +76,8 @@ final class Late {
     }
 
     /** What looking again cures comes first, then what waiting cures, then what nothing cures. */
-    private String judge(World world, Operation.Resolving resolving) {
-        Operation.Look look = resolving.look();
+    private String judge(World world, Operation.Resolve resolving) {
+        Operation.Version look = resolving.version();
         boolean stands = world.job.state == look.state() && world.job.attempt == look.attempt();
         boolean confirms = resolving.resolution() == Resolution.CONFIRM_SUCCEEDED;
         boolean failed = world.job.state == RefundState.FAILED;

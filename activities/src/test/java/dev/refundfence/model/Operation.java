@@ -16,28 +16,28 @@ public sealed interface Operation {
     record Begin(Holder holder) implements Operation {}
 
     /** Stores what the call's own execution heard; of a silence only the word is kept. */
-    record Hear(Holder holder, Answer answer) implements Operation {}
+    record StoreResult(Holder holder, CallOutcome outcome) implements Operation {}
 
     /** A holder's write, and which of the possible decisions it takes. */
-    record Write(Holder holder, Resolve resolve) implements Operation {}
+    record Write(Holder holder, WriteDecision decision) implements Operation {}
 
     /** A person's decision on what was seen. {@code anew}: it names the provider's second refund. */
-    record Resolving(Look look, Resolution resolution, boolean anew) implements Operation {}
+    record Resolve(Version version, Resolution resolution, boolean anew) implements Operation {}
 
     /** A customer's cancel. */
     record Cancel() implements Operation {}
 
     /** An authentic message of the provider is stored. */
-    record Tell(Event event) implements Operation {}
+    record StoreEvent(Event event) implements Operation {}
 
     /** Time goes by: nobody's transaction. */
     record Pass(Time time) implements Operation {}
 
     /** A fence, and what its claim is for. */
-    record Holder(int attempt, int claim, Kind kind) {}
+    record Holder(int attempt, int claim, ClaimKind kind) {}
 
     /** What was seen of a refund. */
-    record Look(RefundState state, int attempt) {}
+    record Version(RefundState state, int attempt) {}
 
     /** What may have passed. */
     enum Time {

@@ -85,7 +85,7 @@ final class OutsideSteps {
     private void stall(World world) {
         for (Worker worker : world.workers) {
             worker.stalled |= worker.phase == Worker.Phase.CALLING
-                    && worker.kind == Kind.SEND
+                    && worker.kind == ClaimKind.SEND
                     && setting.keeps(Guard.SLACK_BEFORE_SENDING);
         }
     }
@@ -165,7 +165,7 @@ final class OutsideSteps {
 
     /** One transaction: the observation and its effect. */
     void arrives(World world, Event event) {
-        world.trace.add(World.OUTSIDE, () -> new Operation.Tell(event), () -> "stored");
+        world.trace.add(World.OUTSIDE, () -> new Operation.StoreEvent(event), () -> "stored");
         world.events |= event.bit();
         world.noteProof(event.bit());
         new EvidenceRule(setting).arrived(world, event.bit());

@@ -153,14 +153,14 @@ final class PeopleSteps {
     }
 
     private void acts(World world, Resolution resolution) {
-        Operation.Look look = new Operation.Look(world.operator.seen, world.operator.attempt);
-        Operation.Resolving resolving = new Operation.Resolving(look, resolution, world.operator.sawAnew);
+        Operation.Version look = new Operation.Version(world.operator.seen, world.operator.attempt);
+        Operation.Resolve resolving = new Operation.Resolve(look, resolution, world.operator.sawAnew);
         world.trace.add(World.OUTSIDE, () -> resolving, () -> "applied");
         apply(world, resolving);
         world.operator.turnsAway();
     }
 
-    void apply(World world, Operation.Resolving resolving) {
+    void apply(World world, Operation.Resolve resolving) {
         Job job = world.job;
         boolean hintsComeBack = job.state == RefundState.FAILED && setting.keeps(Guard.HINTS_COME_BACK_AFTER_FAILURE);
         // Somebody may be looking up the failure that is overruled here.
@@ -179,7 +179,7 @@ final class PeopleSteps {
             case DISMISS -> throw new IllegalArgumentException("dismiss changes nothing that the model has");
             case LOOK_UP_AGAIN, SEND_AGAIN -> {
                 job.enter(RefundState.READY);
-                job.next = resolving.resolution() == Resolution.SEND_AGAIN ? Kind.SEND : Kind.RECONCILE;
+                job.next = resolving.resolution() == Resolution.SEND_AGAIN ? ClaimKind.SEND : ClaimKind.RECONCILE;
                 job.retryAfter = false;
             }
         }

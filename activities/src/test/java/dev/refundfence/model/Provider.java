@@ -97,23 +97,23 @@ final class Provider {
         return contract.executesFailedAgain && refund == Refund.FAILED && !refused;
     }
 
-    Answer receives(int requestKey, Contract contract, Verdict verdict) {
+    CallOutcome receives(int requestKey, Contract contract, Verdict verdict) {
         if (!judges(requestKey, contract)) {
-            return refused ? Answer.DECLINED : replayed();
+            return refused ? CallOutcome.DECLINED : replayed();
         }
         if (verdict == Verdict.REFUSE) {
             if (contract.storesRefusals) {
                 key = requestKey;
                 refused = true;
             }
-            return Answer.DECLINED;
+            return CallOutcome.DECLINED;
         }
         key = contract.mayResend ? requestKey : 0;
         refused = false;
         return execute(verdict);
     }
 
-    private Answer execute(Verdict verdict) {
+    private CallOutcome execute(Verdict verdict) {
         switch (refund) {
             case NONE -> {
                 refund = verdict == Verdict.ACCEPT ? Refund.PENDING : Refund.DONE;
@@ -130,31 +130,31 @@ final class Provider {
                 moved = 2;
             }
         }
-        return refund == Refund.PENDING ? Answer.PENDING : done();
+        return refund == Refund.PENDING ? CallOutcome.PENDING : done();
     }
 
     /** A replay gives the stored answer: it does not know that the money has come back since. */
-    private Answer replayed() {
+    private CallOutcome replayed() {
         return switch (refund) {
-            case PENDING -> Answer.PENDING;
-            case FAILED -> Answer.FAILED;
+            case PENDING -> CallOutcome.PENDING;
+            case FAILED -> CallOutcome.FAILED;
             case NONE, DONE, RETURNED -> done();
         };
     }
 
-    private Answer done() {
-        return anew ? Answer.SUCCEEDED_ANEW : Answer.SUCCEEDED;
+    private CallOutcome done() {
+        return anew ? CallOutcome.SUCCEEDED_ANEW : CallOutcome.SUCCEEDED;
     }
 
-    Answer lookedUp() {
+    CallOutcome lookedUp() {
         if (hidden) {
-            return Answer.NOT_FOUND;
+            return CallOutcome.NOT_FOUND;
         }
         return switch (refund) {
-            case NONE -> Answer.NOT_FOUND;
-            case PENDING -> Answer.PENDING;
+            case NONE -> CallOutcome.NOT_FOUND;
+            case PENDING -> CallOutcome.PENDING;
             case DONE -> done();
-            case FAILED, RETURNED -> Answer.FAILED;
+            case FAILED, RETURNED -> CallOutcome.FAILED;
         };
     }
 

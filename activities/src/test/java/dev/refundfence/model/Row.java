@@ -3,12 +3,12 @@ package dev.refundfence.model;
 /** One row of {@code refund_attempts}. */
 final class Row {
     int claimId;
-    Kind kind = Kind.SEND;
+    ClaimKind kind = ClaimKind.SEND;
     boolean called;
     /** This look-up was begun after max_in_flight had passed since the last begun send. */
     boolean landed;
 
-    Answer heard = Answer.NONE;
+    CallOutcome heard = CallOutcome.NONE;
     /** Begin-call refused for a reason that only a look-up or the evidence can settle. */
     boolean needsLookUp;
     /** By a write; a claim that was taken over never ends so. */
@@ -18,37 +18,37 @@ final class Row {
 
     void code(Codec codec) {
         claimId = codec.bits(claimId, 3);
-        kind = codec.word(kind, Kind.ALL);
+        kind = codec.word(kind, ClaimKind.ALL);
         called = codec.flag(called);
         landed = codec.flag(landed);
-        heard = codec.word(heard, Answer.ALL);
+        heard = codec.word(heard, CallOutcome.ALL);
         needsLookUp = codec.flag(needsLookUp);
         ended = codec.flag(ended);
     }
 
     void clear() {
         claimId = 0;
-        kind = Kind.SEND;
+        kind = ClaimKind.SEND;
         called = false;
         landed = false;
-        heard = Answer.NONE;
+        heard = CallOutcome.NONE;
         needsLookUp = false;
         ended = false;
     }
 
     /** A begun send that is not known never to have reached the provider. */
     boolean isOpenSend() {
-        return kind == Kind.SEND && called && !heard.isUnsent();
+        return kind == ClaimKind.SEND && called && !heard.isUnsent();
     }
 
     /** What its call came to, as {@code RefundHistory.lastOutcome} reads it. */
-    Answer outcome() {
+    CallOutcome outcome() {
         if (!called) {
-            return needsLookUp ? Answer.UNKNOWN : Answer.NOT_SENT;
+            return needsLookUp ? CallOutcome.UNKNOWN : CallOutcome.NOT_SENT;
         }
         if (heard.isUnsent()) {
-            return Answer.NOT_SENT;
+            return CallOutcome.NOT_SENT;
         }
-        return heard == Answer.NONE ? Answer.UNKNOWN : heard;
+        return heard == CallOutcome.NONE ? CallOutcome.UNKNOWN : heard;
     }
 }

@@ -27,16 +27,21 @@ record Strangers(Random random, World world) {
     }
 
     private Operation resolving(RefundState seen) {
-        return new Operation.Resolving(
-                new Operation.Look(seen, nearly()),
+        return new Operation.Resolve(
+                new Operation.Version(seen, nearly()),
                 one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)),
                 false);
     }
 
     private Operation write(Operation.Holder holder) {
-        Resolve resolve = holder.kind() == Kind.VERIFY
-                ? one(Resolve.RETURN, Resolve.ALERT, Resolve.ASK_LATER, Resolve.GIVE_UP)
-                : one(Resolve.COMPLETE, Resolve.SEND_NEXT, Resolve.LOOK_UP_NEXT, Resolve.FAIL, Resolve.REVIEW);
+        WriteDecision resolve = holder.kind() == ClaimKind.VERIFY
+                ? one(WriteDecision.RETURN, WriteDecision.ALERT, WriteDecision.ASK_LATER, WriteDecision.GIVE_UP)
+                : one(
+                        WriteDecision.COMPLETE,
+                        WriteDecision.SEND_NEXT,
+                        WriteDecision.LOOK_UP_NEXT,
+                        WriteDecision.FAIL,
+                        WriteDecision.REVIEW);
         return new Operation.Write(holder, resolve);
     }
 
@@ -44,7 +49,7 @@ record Strangers(Random random, World world) {
         int attempt = Math.clamp(nearly(), 1, World.ATTEMPTS);
         int whose = random.nextBoolean() ? attempt : 1 + random.nextInt(World.ATTEMPTS);
         int claim = world.rows[whose].claimId;
-        Kind kind = attempt <= world.job.attempt ? world.rows[attempt].kind : Kind.SEND;
+        ClaimKind kind = attempt <= world.job.attempt ? world.rows[attempt].kind : ClaimKind.SEND;
         return new Operation.Holder(attempt, claim == 0 ? FOREIGN : claim, kind);
     }
 

@@ -1,8 +1,8 @@
 package dev.refundfence.model;
 
-import dev.refundfence.model.Script.Ask;
 import dev.refundfence.model.Script.Line;
 import dev.refundfence.model.Script.Outcome;
+import dev.refundfence.model.Script.Request;
 import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -85,7 +85,7 @@ final class Walk {
         int alone = random.nextInt(20);
         for (int step = 0; step < STEPS; step++) {
             walk();
-            List<Ask> asks = step < alone ? List.of() : asks();
+            List<Request> asks = step < alone ? List.of() : asks();
             if (asks.size() > 1 && hasRoomFor(asks)) {
                 Set<Outcome> outcomes = outcomes(asks);
                 if (outcomes.size() > 1 || random.nextInt(20) == 0) {
@@ -98,19 +98,19 @@ final class Walk {
     }
 
     /** Each claim of them may be given. */
-    private boolean hasRoomFor(List<Ask> asks) {
+    private boolean hasRoomFor(List<Request> asks) {
         long claims = asks.stream()
                 .filter(ask -> ask.operation() instanceof Operation.Claim)
                 .count();
         return world.job.attempt + claims <= World.ATTEMPTS;
     }
 
-    private List<Ask> asks() {
-        List<Ask> asks = new ArrayList<>();
+    private List<Request> asks() {
+        List<Request> asks = new ArrayList<>();
         for (int session = random.nextInt(sessions - 1); session < sessions; session++) {
             Operation next = random.nextInt(4) == 0 ? anyPast() : next(session);
             if (next != null) {
-                asks.add(new Ask(session, next));
+                asks.add(new Request(session, next));
             }
         }
         return List.copyOf(asks);
@@ -136,7 +136,7 @@ final class Walk {
         for (int i = 0; i < calling.length; i++) {
             Worker worker = world.workers[i];
             if (calling[i] && worker.phase == Worker.Phase.TO_WRITE && random.nextBoolean()) {
-                Operation silence = new Operation.Hear(worker.holder(), Answer.UNKNOWN);
+                Operation silence = new Operation.StoreResult(worker.holder(), CallOutcome.UNKNOWN);
                 late(i, silence, "and keeps its silence in mind");
             }
         }
@@ -144,7 +144,7 @@ final class Walk {
 
     /** Time does not pass again, and an event is stored once. A stranger has no reason for what he asks, so he is not remembered. */
     private void remember(Operation operation) {
-        if (!(operation instanceof Operation.Pass) && !(operation instanceof Operation.Tell)) {
+        if (!(operation instanceof Operation.Pass) && !(operation instanceof Operation.StoreEvent)) {
             past.add(operation);
         }
     }
@@ -158,14 +158,14 @@ final class Walk {
         Breach breach = model.judge(world);
         if (Breach.SAFETY.contains(breach)) {
             throw new AssertionError(
-                    "the model itself: " + breach + ", seed " + seed + "\n" + script().told(lines.size()));
+                    "the model itself: " + breach + ", seed " + seed + "\n" + script().describe(lines.size()));
         }
         if (heard.isEmpty()) {
             lines.add(new Line(words, List.of(), Set.of()));
         }
         for (Recorded one : heard) {
-            Outcome outcome = new Outcome(List.of(one.answer()), Standing.of(world));
-            Ask ask = new Ask(one.session(), one.operation());
+            Outcome outcome = new Outcome(List.of(one.answer()), Snapshot.of(world));
+            Request ask = new Request(one.session(), one.operation());
             String told =
                     "%s%n      session %d: %s -> %s".formatted(words, one.session(), one.operation(), one.answer());
             lines.add(new Line(told, List.of(ask), Set.of(outcome)));
@@ -211,7 +211,7 @@ final class Walk {
                 && begin.holder().attempt() == world.job.attempt) {
             return !world.rows[world.job.attempt].called;
         }
-        return !Standing.of(after(operation)).equals(Standing.of(world));
+        return !Snapshot.of(after(operation)).equals(Snapshot.of(world));
     }
 
     private World after(Operation operation) {
@@ -239,7 +239,7 @@ final class Walk {
         return null;
     }
 
-    private Set<Outcome> outcomes(List<Ask> asks) {
+    private Set<Outcome> outcomes(List<Request> asks) {
         Set<Outcome> outcomes = new HashSet<>();
         for (List<Integer> order : orders(asks.size())) {
             World one = world.copy();
@@ -250,7 +250,7 @@ final class Walk {
                 late.carryOut(one, asks.get(place).session(), asks.get(place).operation());
                 byAsk[place] = answers.getLast().answer();
             }
-            outcomes.add(new Outcome(List.of(byAsk), Standing.of(one)));
+            outcomes.add(new Outcome(List.of(byAsk), Snapshot.of(one)));
         }
         return outcomes;
     }
@@ -301,7 +301,7 @@ final class Walk {
     }
 
     private boolean isToSend(int i) {
-        return world.workers[i].phase == Worker.Phase.HOLDING && world.workers[i].kind == Kind.SEND;
+        return world.workers[i].phase == Worker.Phase.HOLDING && world.workers[i].kind == ClaimKind.SEND;
     }
 
     /** What ends a story early, takes a holder its claim or comes only once. */

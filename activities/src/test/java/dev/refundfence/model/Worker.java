@@ -31,10 +31,10 @@ final class Worker {
     Phase phase = Phase.IDLE;
     int attempt;
     int claimId;
-    Kind kind = Kind.SEND;
-    Answer answer = Answer.NONE;
+    ClaimKind kind = ClaimKind.SEND;
+    CallOutcome answer = CallOutcome.NONE;
     /** What it decided before it had the lock, and on which unread evidence. */
-    Resolve resolve = Resolve.COMPLETE;
+    WriteDecision resolve = WriteDecision.COMPLETE;
 
     int judged;
     /** More than the slack has passed since begin-call: it sends nothing any more. */
@@ -48,9 +48,9 @@ final class Worker {
         }
         attempt = codec.bits(attempt, 3);
         claimId = codec.bits(claimId, 3);
-        kind = codec.word(kind, Kind.ALL);
-        answer = codec.word(answer, Answer.ALL);
-        resolve = codec.word(resolve, Resolve.ALL);
+        kind = codec.word(kind, ClaimKind.ALL);
+        answer = codec.word(answer, CallOutcome.ALL);
+        resolve = codec.word(resolve, WriteDecision.ALL);
         judged = codec.bits(judged, World.ATTEMPTS + Event.ALL.length);
         stalled = codec.flag(stalled);
     }
@@ -77,7 +77,7 @@ final class Worker {
         copy(BLANK);
     }
 
-    void holds(int newAttempt, int newClaimId, Kind newKind) {
+    void holds(int newAttempt, int newClaimId, ClaimKind newKind) {
         forget();
         phase = Phase.HOLDING;
         attempt = newAttempt;
@@ -96,9 +96,9 @@ final class Worker {
     }
 
     /** What the provider said must be stored before anything acts on it; a silence has nothing to store. */
-    void hears(Answer heard) {
+    void hears(CallOutcome heard) {
         goesToWrite();
-        if (heard != Answer.UNKNOWN) {
+        if (heard != CallOutcome.UNKNOWN) {
             answer = heard;
             phase = Phase.HEARD;
         }
@@ -106,7 +106,7 @@ final class Worker {
 
     /** The write is told nothing but the fence. */
     void goesToWrite() {
-        answer = Answer.NONE;
+        answer = CallOutcome.NONE;
         stalled = false;
         phase = Phase.TO_WRITE;
     }

@@ -99,7 +99,7 @@ final class World {
     boolean isRefusedForNow(Setting setting) {
         int refused = 0;
         for (Row row : rows) {
-            refused += row.isOpenSend() && row.heard == Answer.DECLINED ? 1 : 0;
+            refused += row.isOpenSend() && row.heard == CallOutcome.DECLINED ? 1 : 0;
         }
         return refused > 0
                 && (refused == openSends() || !setting.keeps(Guard.EVERY_SEND_WAS_REFUSED))
@@ -109,7 +109,7 @@ final class World {
     /** Whether {@code first_sent_at} is set: it stays so whatever the send turns out to have been. */
     boolean everSent() {
         for (Row row : rows) {
-            if (row.kind == Kind.SEND && row.called) {
+            if (row.kind == ClaimKind.SEND && row.called) {
                 return true;
             }
         }

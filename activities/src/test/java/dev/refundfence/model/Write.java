@@ -19,13 +19,13 @@ final class Write {
 
     /** In the protocol the lease has no say: an expired lease that nobody took over still belongs to its holder. */
     boolean applies(World world, Worker worker) {
-        boolean fenced = setting.keeps(worker.kind == Kind.VERIFY ? Guard.VERIFY_FENCE : Guard.FENCE_IN_WRITE);
+        boolean fenced = setting.keeps(worker.kind == ClaimKind.VERIFY ? Guard.VERIFY_FENCE : Guard.FENCE_IN_WRITE);
         return (!fenced || world.fenceHolds(setting, worker))
                 && (setting.keeps(Guard.NO_LEASE_IN_WRITE) || !world.job.leaseOver);
     }
 
     /** {@code resolve} means nothing unless the write {@link #applies}. */
-    void commit(World world, int i, Resolve resolve) {
+    void commit(World world, int i, WriteDecision resolve) {
         Worker worker = world.workers[i];
         world.trace.add(i, () -> new Operation.Write(worker.holder(), resolve), () -> answer(world, worker));
         if (!applies(world, worker)) {
@@ -45,7 +45,7 @@ final class Write {
             world.job.claimId = worker.claimId;
         }
         worker.forget();
-        if (resolve == Resolve.COMPLETE) {
+        if (resolve == WriteDecision.COMPLETE) {
             world.job.bookedAnew = Evidence.stored(world).succeededAnew();
             if (setting.keeps(Guard.BOOKS_IN_ONE_TRANSACTION)) {
                 book(world.job);
@@ -60,8 +60,8 @@ final class Write {
     private String answer(World world, Worker worker) {
         Row row = world.rows[worker.attempt];
         if (applies(world, worker)) {
-            Set<Resolve> possible = decide.held(world, worker);
-            boolean books = possible.contains(Resolve.COMPLETE) || possible.contains(Resolve.RETURN);
+            Set<WriteDecision> possible = decide.held(world, worker);
+            boolean books = possible.contains(WriteDecision.COMPLETE) || possible.contains(WriteDecision.RETURN);
             return "applied on " + row.outcome() + (books ? ", to be booked" : "");
         }
         boolean wrote =
@@ -70,53 +70,54 @@ final class Write {
     }
 
     /** What no commit may do. It is told from the whole state and never from what the guards say, or a search would prove itself. */
-    private static void judgeSafety(World world, Worker worker, Resolve resolve) {
+    private static void judgeSafety(World world, Worker worker, WriteDecision resolve) {
         Row row = world.rows[worker.attempt];
-        boolean staysOpen =
-                resolve == Resolve.SEND_NEXT || resolve == Resolve.LOOK_UP_NEXT || resolve == Resolve.REVIEW;
+        boolean staysOpen = resolve == WriteDecision.SEND_NEXT
+                || resolve == WriteDecision.LOOK_UP_NEXT
+                || resolve == WriteDecision.REVIEW;
         if (!world.isNewestHolder(worker)) {
             world.breaches(Breach.OLD_FENCE);
         }
         if (staysOpen && world.job.state.isClosed()) {
             world.breaches(Breach.REOPENED);
         }
-        if (resolve == Resolve.SEND_NEXT
+        if (resolve == WriteDecision.SEND_NEXT
                 && row.isOpenSend()
-                && row.heard == Answer.NONE
-                && worker.answer == Answer.NOT_SENT) {
+                && row.heard == CallOutcome.NONE
+                && worker.answer == CallOutcome.NOT_SENT) {
             world.breaches(Breach.NOT_SENT_OVER_CALL);
         }
         boolean missed = worker.phase == Worker.Phase.TO_LOCK && (world.unread & ~worker.judged) != 0;
-        if (missed && (resolve == Resolve.FAIL || resolve == Resolve.REVIEW)) {
+        if (missed && (resolve == WriteDecision.FAIL || resolve == WriteDecision.REVIEW)) {
             world.breaches(Breach.OVER_UNREAD);
         }
-        if (worker.answer.isHeard() && row.heard == Answer.NONE) {
+        if (worker.answer.isEvidence() && row.heard == CallOutcome.NONE) {
             world.breaches(Breach.EVIDENCE_LOST);
         }
-        if (resolve == Resolve.RETURN && world.provider.refund != Refund.RETURNED) {
+        if (resolve == WriteDecision.RETURN && world.provider.refund != Refund.RETURNED) {
             world.breaches(Breach.CLOSED_WRONG);
         }
     }
 
-    private void judgePromises(World world, Resolve resolve) {
-        if (world.openSends() == 0 || world.job.next == Kind.SEND) {
+    private void judgePromises(World world, WriteDecision resolve) {
+        if (world.openSends() == 0 || world.job.next == ClaimKind.SEND) {
             return;
         }
-        boolean givesUp = resolve == Resolve.SEND_NEXT || resolve == Resolve.REVIEW;
+        boolean givesUp = resolve == WriteDecision.SEND_NEXT || resolve == WriteDecision.REVIEW;
         if (givesUp
                 && world.provider.hidden
-                && world.rows[world.job.attempt].heard == Answer.NOT_FOUND
-                && Evidence.stored(world).saysOnly(Answer.NOT_FOUND)) {
+                && world.rows[world.job.attempt].heard == CallOutcome.NOT_FOUND
+                && Evidence.stored(world).saysOnly(CallOutcome.NOT_FOUND)) {
             world.breaches(Breach.HASTY);
         }
-        if (resolve == Resolve.SEND_NEXT && !setting.contract().mayResend) {
+        if (resolve == WriteDecision.SEND_NEXT && !setting.contract().mayResend) {
             world.breaches(Breach.FUTILE);
         }
     }
 
-    private void apply(World world, Resolve resolve) {
+    private void apply(World world, WriteDecision resolve) {
         Job job = world.job;
-        boolean throttled = world.rows[job.attempt].heard == Answer.THROTTLED;
+        boolean throttled = world.rows[job.attempt].heard == CallOutcome.THROTTLED;
         boolean stillOwed =
                 job.notBefore && EvidenceRule.hasUnreadProof(world) && setting.keeps(Guard.RETRY_AFTER_IS_KEPT);
         job.notBefore = throttled || stillOwed;
@@ -127,7 +128,7 @@ final class Write {
             case COMPLETE -> job.enter(RefundState.SUCCEEDED);
             case SEND_NEXT, LOOK_UP_NEXT -> {
                 job.enter(RefundState.READY);
-                job.next = resolve == Resolve.SEND_NEXT ? Kind.SEND : Kind.RECONCILE;
+                job.next = resolve == WriteDecision.SEND_NEXT ? ClaimKind.SEND : ClaimKind.RECONCILE;
                 job.due = next;
             }
             case FAIL -> {
@@ -153,11 +154,11 @@ final class Write {
     }
 
     /** The holder has judged everything. But the answer on which it closes may be older than a hint against it. */
-    private void leaveUnread(World world, Resolve resolve) {
-        if (resolve == Resolve.ASK_LATER && setting.keeps(Guard.DELETES_ONLY_WEIGHED)) {
+    private void leaveUnread(World world, WriteDecision resolve) {
+        if (resolve == WriteDecision.ASK_LATER && setting.keeps(Guard.DELETES_ONLY_WEIGHED)) {
             return;
         }
-        boolean closes = resolve == Resolve.COMPLETE || resolve == Resolve.FAIL;
+        boolean closes = resolve == WriteDecision.COMPLETE || resolve == WriteDecision.FAIL;
         evidence.leaveUnread(
                 world, closes && setting.keeps(Guard.HINTS_COME_BACK) ? world.events & EvidenceRule.HINTS : 0);
         if (closes && EvidenceRule.isBounceForgotten(world)) {

@@ -19,7 +19,7 @@ final class WriteSteps {
             case HEARD -> store(world, i, choices);
             case TO_WRITE -> judge(world, i, choices);
             case TO_LOCK -> {
-                Resolve resolve = world.workers[i].resolve;
+                WriteDecision resolve = world.workers[i].resolve;
                 choices.step(
                         () -> choices.name(i) + " gets the lock and writes: " + resolve.words,
                         next -> write.commit(next, i, resolve));
@@ -35,7 +35,7 @@ final class WriteSteps {
 
     /** Evidence is never fenced: whoever heard it stores it, however late. */
     private void store(World world, int i, Choices<World> choices) {
-        Answer answer = world.workers[i].answer;
+        CallOutcome answer = world.workers[i].answer;
         boolean late = !world.isNewestHolder(world.workers[i]);
         choices.step(() -> choices.name(i) + " stores what it heard: " + answer.word(), next -> stored(next, i));
         if (late && !setting.keeps(Guard.EVIDENCE_UNFENCED)) {
@@ -66,12 +66,12 @@ final class WriteSteps {
         String timing = late ? "LATE" : "IN_TIME";
         world.trace.add(
                 i,
-                () -> new Operation.Hear(worker.holder(), worker.answer),
-                () -> row.heard.isHeard() ? "SEEN_BEFORE" : timing);
-        if (row.heard == Answer.NONE && worker.answer != Answer.UNKNOWN) {
+                () -> new Operation.StoreResult(worker.holder(), worker.answer),
+                () -> row.heard.isEvidence() ? "SEEN_BEFORE" : timing);
+        if (row.heard == CallOutcome.NONE && worker.answer != CallOutcome.UNKNOWN) {
             row.heard = worker.answer;
             world.noteProof(Evidence.bit(worker.attempt));
-            if (row.heard.isHeard() && (late || world.job.state.isClosed())) {
+            if (row.heard.isEvidence() && (late || world.job.state.isClosed())) {
                 evidence.arrived(world, Evidence.bit(worker.attempt));
             }
         }
@@ -80,11 +80,12 @@ final class WriteSteps {
 
     private void judge(World world, int i, Choices<World> choices) {
         if (!write.applies(world, world.workers[i])) {
-            Resolve any = world.workers[i].kind == Kind.VERIFY ? Resolve.GIVE_UP : Resolve.REVIEW;
+            WriteDecision any =
+                    world.workers[i].kind == ClaimKind.VERIFY ? WriteDecision.GIVE_UP : WriteDecision.REVIEW;
             choices.step(() -> choices.name(i) + " asks to write and is refused", next -> write.commit(next, i, any));
             return;
         }
-        for (Resolve resolve : decide.held(world, world.workers[i])) {
+        for (WriteDecision resolve : decide.held(world, world.workers[i])) {
             if (setting.keeps(Guard.LOCK_THEN_READ)) {
                 write(i, resolve, choices);
             } else {
@@ -98,7 +99,7 @@ final class WriteSteps {
     }
 
     /** After a lost answer the worker writes again, and the fence answers. */
-    private void write(int i, Resolve resolve, Choices<World> choices) {
+    private void write(int i, WriteDecision resolve, Choices<World> choices) {
         choices.step(
                 () -> choices.name(i) + " judges and writes: " + resolve.words, next -> write.commit(next, i, resolve));
         choices.fault(

@@ -3,9 +3,9 @@ package dev.refundfence.store;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.model.Contract;
 import dev.refundfence.model.Script;
-import dev.refundfence.model.Script.Ask;
 import dev.refundfence.model.Script.Line;
 import dev.refundfence.model.Script.Outcome;
+import dev.refundfence.model.Script.Request;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.Patience;
@@ -44,8 +44,8 @@ final class ScriptRun implements AutoCloseable {
 
         String told() {
             Line last = script.lines().get(line);
-            return "seed " + script.seed() + ", " + script.circumstances() + ", after " + (line + 1) + " lines\n"
-                    + script.told(line + 1) + "the model:    " + last.allowed() + "\nthe database: " + real;
+            return "seed " + script.seed() + ", " + script.conditions() + ", after " + (line + 1) + " lines\n"
+                    + script.describe(line + 1) + "the model:    " + last.allowed() + "\nthe database: " + real;
         }
     }
 
@@ -59,7 +59,7 @@ final class ScriptRun implements AutoCloseable {
                 .toList();
         for (int number = 0; number < script.lines().size(); number++) {
             Line line = script.lines().get(number);
-            if (line.asks().isEmpty()) {
+            if (line.requests().isEmpty()) {
                 continue;
             }
             List<String> answers = answers(line, sessions);
@@ -72,14 +72,14 @@ final class ScriptRun implements AutoCloseable {
     }
 
     private static List<String> answers(Line line, List<ScriptedOperation> sessions) {
-        List<Callable<String>> calls = line.asks().stream()
+        List<Callable<String>> calls = line.requests().stream()
                 .map(ask -> Together.call(() -> answer(ask, sessions)))
                 .toList();
-        return calls.size() == 1 ? List.of(answer(line.asks().getFirst(), sessions)) : Together.run(calls);
+        return calls.size() == 1 ? List.of(answer(line.requests().getFirst(), sessions)) : Together.run(calls);
     }
 
     /** The model expects no exception, so each is a difference, and told with its story. */
-    private static String answer(Ask ask, List<ScriptedOperation> sessions) {
+    private static String answer(Request ask, List<ScriptedOperation> sessions) {
         try {
             return sessions.get(ask.session()).carryOut(ask.operation());
         } catch (RuntimeException e) {

@@ -2,15 +2,15 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.model.Answer;
+import dev.refundfence.model.CallOutcome;
+import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Due;
 import dev.refundfence.model.Event;
-import dev.refundfence.model.Kind;
 import dev.refundfence.model.Operation;
 import dev.refundfence.model.Operation.Holder;
-import dev.refundfence.model.Resolve;
 import dev.refundfence.model.Script;
-import dev.refundfence.model.Standing;
+import dev.refundfence.model.Snapshot;
+import dev.refundfence.model.WriteDecision;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.ScriptRun.Difference;
@@ -91,14 +91,14 @@ class ScriptTest {
     // Random stories seldom get as far as the next two.
     @Test
     void a_hint_of_a_bounce_is_read_after_a_person_overrules_a_failure() {
-        Holder sender = new Holder(1, 1, Kind.SEND);
-        Standing after = after(List.of(
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
                 new Operation.Claim(1),
-                new Operation.Write(sender, Resolve.FAIL),
-                new Operation.Tell(Event.SUCCESS_PROOF),
-                new Operation.Tell(Event.FAILURE_HINT),
-                new Operation.Resolving(
-                        new Operation.Look(RefundState.FAILED, 1), Resolution.CONFIRM_SUCCEEDED, false)));
+                new Operation.Write(sender, WriteDecision.FAIL),
+                new Operation.StoreEvent(Event.SUCCESS_PROOF),
+                new Operation.StoreEvent(Event.FAILURE_HINT),
+                new Operation.Resolve(
+                        new Operation.Version(RefundState.FAILED, 1), Resolution.CONFIRM_SUCCEEDED, false)));
 
         assertThat(after.refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(after.unread()).isEqualTo(Event.FAILURE_HINT.bit());
@@ -107,22 +107,22 @@ class ScriptTest {
 
     @Test
     void a_retry_after_outlasts_a_claim_that_a_proof_brought_forward() {
-        Holder sender = new Holder(1, 1, Kind.SEND);
-        Standing after = after(List.of(
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
                 new Operation.Claim(1),
                 new Operation.Begin(sender),
-                new Operation.Hear(sender, Answer.THROTTLED),
-                new Operation.Write(sender, Resolve.SEND_NEXT),
-                new Operation.Tell(Event.FAILURE_PROOF),
+                new Operation.StoreResult(sender, CallOutcome.THROTTLED),
+                new Operation.Write(sender, WriteDecision.SEND_NEXT),
+                new Operation.StoreEvent(Event.FAILURE_PROOF),
                 new Operation.Claim(2),
-                new Operation.Write(new Holder(2, 2, Kind.RECONCILE), Resolve.LOOK_UP_NEXT),
-                new Operation.Tell(Event.SUCCESS_HINT)));
+                new Operation.Write(new Holder(2, 2, ClaimKind.RECONCILE), WriteDecision.LOOK_UP_NEXT),
+                new Operation.StoreEvent(Event.SUCCESS_HINT)));
 
         assertThat(after.refund().attempt()).isEqualTo(2);
         assertThat(after.refund().due()).isEqualTo(Due.AFTER_RETRY_AFTER);
     }
 
-    private static Standing after(List<Operation> operations) {
+    private static Snapshot after(List<Operation> operations) {
         ScriptedRefund refund = new ScriptedRefund(mysql);
         var session =
                 new ScriptedOperation(new ScriptSession(mysql.transactions, StoreFixture.CONTRACT), refund, mysql);

@@ -1,10 +1,10 @@
 package dev.refundfence.store;
 
-import dev.refundfence.model.Answer;
+import dev.refundfence.model.CallOutcome;
+import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Event;
-import dev.refundfence.model.Kind;
 import dev.refundfence.model.Operation;
-import dev.refundfence.model.Resolve;
+import dev.refundfence.model.WriteDecision;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.CallResult;
@@ -39,12 +39,12 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return switch (operation) {
             case Operation.Claim claim -> claim(claim);
             case Operation.Begin begin -> begin(begin.holder());
-            case Operation.Hear hear -> hear(hear.holder(), hear.answer());
+            case Operation.StoreResult hear -> hear(hear.holder(), hear.outcome());
             case Operation.Write write -> write(write);
-            case Operation.Resolving resolving -> resolve(resolving);
+            case Operation.Resolve resolving -> resolve(resolving);
             case Operation.Cancel cancel ->
                 session.cancels.cancel(refund.key).getClass().getSimpleName();
-            case Operation.Tell tell -> tell(tell);
+            case Operation.StoreEvent tell -> tell(tell);
             case Operation.Pass pass -> pass(pass.time());
         };
     }
@@ -62,14 +62,14 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return answer instanceof BeginAnswer.Refused refused ? refused.reason().word() : "begun";
     }
 
-    private String hear(Operation.Holder holder, Answer answer) {
+    private String hear(Operation.Holder holder, CallOutcome answer) {
         return session.calls
                 .store(new CallResult(
-                        refund.key, fence(holder), kind(holder), outcome(answer), answer.isHeard() ? WORDS : null))
+                        refund.key, fence(holder), kind(holder), outcome(answer), answer.isEvidence() ? WORDS : null))
                 .name();
     }
 
-    private ProviderOutcome outcome(Answer answer) {
+    private ProviderOutcome outcome(CallOutcome answer) {
         return switch (answer) {
             case SUCCEEDED -> new ProviderOutcome.Succeeded(refundId(false));
             case SUCCEEDED_ANEW -> new ProviderOutcome.Succeeded(refundId(true));
@@ -91,19 +91,20 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 fence(write.holder()),
                 (locked, contract) -> {
                     read.append(reading(locked, FencedWrites.judgeOpen(locked, contract) instanceof Decision.Complete));
-                    return decision(write.resolve(), locked);
+                    return decision(write.decision(), locked);
                 },
                 (locked, contract) -> {
                     read.append(reading(
                             locked, FencedWrites.judgeClosed(locked, contract) instanceof VerifyDecision.Bounced));
-                    return end(write.resolve());
+                    return end(write.decision());
                 });
         return answer.result().word() + read;
     }
 
     private String reading(LockedRefund locked, boolean books) {
         ProviderOutcome last = locked.history().lastOutcome();
-        String word = isAnew(last) ? Answer.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
+        String word =
+                isAnew(last) ? CallOutcome.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
         return " on " + word + (books ? ", to be booked" : "");
     }
 
@@ -111,7 +112,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return refundId(true).equals(outcome.namedRefundId());
     }
 
-    private Decision decision(Resolve resolve, LockedRefund locked) {
+    private Decision decision(WriteDecision resolve, LockedRefund locked) {
         Why why = Why.because("as the script says");
         boolean anew = locked.history().observations().stream().anyMatch(heard -> isAnew(heard.outcome()));
         return switch (resolve) {
@@ -125,7 +126,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    private static VerifyDecision end(Resolve resolve) {
+    private static VerifyDecision end(WriteDecision resolve) {
         return switch (resolve) {
             case RETURN -> new VerifyDecision.Bounced("account_closed");
             case ALERT -> new VerifyDecision.Confirmed();
@@ -139,14 +140,14 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     /** Looking again needs no second person; everything else is judged at the proposal and again at the approval. */
-    private String resolve(Operation.Resolving resolving) {
+    private String resolve(Operation.Resolve resolving) {
         Resolution resolution = resolving.resolution();
         Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
                 ? new Proposal.Moved(refundId(resolving.anew()), null)
                 : null;
         // Words of its own: the same words again would be the same resolution, which the model does not know.
         Proposal.Grounds grounds = new Proposal.Grounds("seen", "line " + UUID.randomUUID() + " of the script");
-        Proposal proposal = new Proposal(seen(resolving.look()), resolution, grounds, moved, "ann");
+        Proposal proposal = new Proposal(seen(resolving.version()), resolution, grounds, moved, "ann");
         ResolutionAnswer answer = resolution == Resolution.LOOK_UP_AGAIN
                 ? session.resolutions.applyAlone(proposal)
                 : session.resolutions.propose(proposal);
@@ -169,11 +170,13 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    private String tell(Operation.Tell tell) {
+    private String tell(Operation.StoreEvent tell) {
         Event event = tell.event();
         boolean proof = event == Event.SUCCESS_PROOF || event == Event.FAILURE_PROOF;
-        ProviderOutcome outcome =
-                outcome(event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT ? Answer.SUCCEEDED : Answer.FAILED);
+        ProviderOutcome outcome = outcome(
+                event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT
+                        ? CallOutcome.SUCCEEDED
+                        : CallOutcome.FAILED);
         InboxAnswer answer = session.events.store(
                 new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
                 new ProviderEvent(
@@ -210,10 +213,10 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private static NextAction kind(Operation.Holder holder) {
-        return holder.kind() == Kind.SEND ? NextAction.SEND : NextAction.RECONCILE;
+        return holder.kind() == ClaimKind.SEND ? NextAction.SEND : NextAction.RECONCILE;
     }
 
-    private ExpectedVersion seen(Operation.Look look) {
+    private ExpectedVersion seen(Operation.Version look) {
         return new ExpectedVersion(refund.id, look.state(), new Attempt(look.attempt()));
     }
 

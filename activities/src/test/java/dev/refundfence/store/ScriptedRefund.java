@@ -7,11 +7,11 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.model.Answer;
+import dev.refundfence.model.CallOutcome;
+import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Due;
 import dev.refundfence.model.Event;
-import dev.refundfence.model.Kind;
-import dev.refundfence.model.Standing;
+import dev.refundfence.model.Snapshot;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
@@ -64,12 +64,12 @@ final class ScriptedRefund {
         events.put(observation, event);
     }
 
-    Standing standing(Transactions transactions) {
+    Snapshot standing(Transactions transactions) {
         return transactions.read(this::standing);
     }
 
     /** After every operation, so in as few questions as will do. */
-    private Standing standing(DSLContext sql) {
+    private Snapshot standing(DSLContext sql) {
         Record row = sql.select(REFUND_JOBS.fields())
                 .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS, DatabaseClock.NOW)
                 .from(REFUND_JOBS)
@@ -77,12 +77,12 @@ final class ScriptedRefund {
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
                 .where(REFUND_JOBS.ID.eq(id))
                 .fetchSingle();
-        List<Standing.Claim> given = sql.selectFrom(REFUND_ATTEMPTS)
+        List<Snapshot.Claim> given = sql.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .fetch(this::claim);
-        return new Standing(
-                new Standing.Refund(
+        return new Snapshot(
+                new Snapshot.Refund(
                         RefundState.of(row.get(REFUND_JOBS.STATE)),
                         kind(row.get(REFUND_JOBS.NEXT_ACTION)),
                         Math.toIntExact(row.get(REFUND_JOBS.ATTEMPT)),
@@ -90,7 +90,7 @@ final class ScriptedRefund {
                         row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
                         due(row, REFUND_JOBS.NEXT_RUN_AT),
                         due(row, REFUND_JOBS.NOT_BEFORE) == Due.AFTER_RETRY_AFTER),
-                new Standing.Books(
+                new Snapshot.Books(
                         amounts(row.get(PAYMENTS.RESERVED_MINOR)),
                         amounts(row.get(PAYMENTS.REFUNDED_MINOR)),
                         row.get(BUSINESS_ROWS)),
@@ -124,12 +124,14 @@ final class ScriptedRefund {
                 .sum();
     }
 
-    private Standing.Claim claim(RefundAttemptsRecord row) {
-        return new Standing.Claim(
+    private Snapshot.Claim claim(RefundAttemptsRecord row) {
+        return new Snapshot.Claim(
                 number(row.getClaimId()),
                 kind(row.getKind()),
                 row.getCalledAt() != null,
-                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0 ? Answer.THROTTLED : heard(row.getHeard()),
+                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
+                        ? CallOutcome.THROTTLED
+                        : heard(row.getHeard()),
                 Objects.requireNonNullElse(row.getEndedAs(), ""));
     }
 
@@ -144,12 +146,12 @@ final class ScriptedRefund {
                 .orElse(-1);
     }
 
-    private static Kind kind(String word) {
-        return Kind.valueOf(word.toUpperCase(Locale.ROOT));
+    private static ClaimKind kind(String word) {
+        return ClaimKind.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    private static Answer heard(@Nullable String word) {
-        Answer answer = word == null ? Answer.NONE : Answer.valueOf(word.toUpperCase(Locale.ROOT));
-        return answer == Answer.UNKNOWN ? Answer.NONE : answer;
+    private static CallOutcome heard(@Nullable String word) {
+        CallOutcome answer = word == null ? CallOutcome.NONE : CallOutcome.valueOf(word.toUpperCase(Locale.ROOT));
+        return answer == CallOutcome.UNKNOWN ? CallOutcome.NONE : answer;
     }
 }

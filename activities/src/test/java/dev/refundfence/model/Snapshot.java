@@ -12,11 +12,11 @@ import java.util.List;
  * @param unread a bit for each piece of evidence that nobody has judged
  * @param claims all claims that were ever given, oldest first
  */
-public record Standing(Refund refund, Books books, int unread, List<Claim> claims) {
+public record Snapshot(Refund refund, Books books, int unread, List<Claim> claims) {
 
     /** {@code claim}: which claim holds it, 0 if none; {@code sent}: whether a send was ever begun. */
     public record Refund(
-            RefundState state, Kind next, int attempt, int claim, boolean sent, Due due, boolean notBefore) {}
+            RefundState state, ClaimKind next, int attempt, int claim, boolean sent, Due due, boolean notBefore) {}
 
     /** In amounts of this refund. {@code rows}: business rows. */
     public record Books(int reserved, int refunded, int rows) {}
@@ -24,19 +24,19 @@ public record Standing(Refund refund, Books books, int unread, List<Claim> claim
     /**
      * One attempt.
      *
-     * @param heard {@link Answer#NONE} for a silence too: it says nothing
+     * @param heard {@link CallOutcome#NONE} for a silence too: it says nothing
      * @param ended as in {@code ended_as}; empty while it holds the refund
      */
-    public record Claim(int claim, Kind kind, boolean called, Answer heard, String ended) {}
+    public record Claim(int claim, ClaimKind kind, boolean called, CallOutcome heard, String ended) {}
 
-    static Standing of(World world) {
+    static Snapshot of(World world) {
         Job job = world.job;
         List<Claim> claims = new ArrayList<>();
         for (int attempt = 1; attempt <= job.attempt; attempt++) {
             Row row = world.rows[attempt];
             claims.add(new Claim(row.claimId, row.kind, row.called, heard(row.heard), row.endedAs));
         }
-        return new Standing(
+        return new Snapshot(
                 new Refund(job.state, job.next, job.attempt, job.claimId, world.everSent(), job.due, job.notBefore),
                 new Books(job.reserved, job.refunded(), job.businessRows),
                 world.unread,
@@ -44,7 +44,7 @@ public record Standing(Refund refund, Books books, int unread, List<Claim> claim
     }
 
     /** A second success reads like the first: only the provider knows. */
-    private static Answer heard(Answer answer) {
-        return answer == Answer.SUCCEEDED_ANEW ? Answer.SUCCEEDED : answer;
+    private static CallOutcome heard(CallOutcome answer) {
+        return answer == CallOutcome.SUCCEEDED_ANEW ? CallOutcome.SUCCEEDED : answer;
     }
 }

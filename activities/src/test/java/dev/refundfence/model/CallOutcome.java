@@ -3,7 +3,7 @@ package dev.refundfence.model;
 import java.util.Locale;
 
 /** How an exchange with the provider ended, for the worker that made it. */
-public enum Answer {
+public enum CallOutcome {
     /** Nothing was heard yet. */
     NONE,
     /** Surely never reached the provider, as far as this execution knows. */
@@ -19,10 +19,10 @@ public enum Answer {
     DECLINED,
     NOT_FOUND;
 
-    static final Answer[] ALL = values();
+    static final CallOutcome[] ALL = values();
 
     /** Whether the provider said it, so that it is an observation. */
-    public boolean isHeard() {
+    public boolean isEvidence() {
         return compareTo(UNKNOWN) > 0;
     }
 

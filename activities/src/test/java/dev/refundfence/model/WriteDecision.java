@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 /** What a holder's write decides. */
-public enum Resolve {
+public enum WriteDecision {
     COMPLETE("complete", "completed"),
     SEND_NEXT("reschedule send", "rescheduled"),
     LOOK_UP_NEXT("reschedule reconcile", "rescheduled"),
@@ -15,13 +15,13 @@ public enum Resolve {
     ASK_LATER("ask again later", "unconfirmed"),
     GIVE_UP("raise the alert late_evidence_unconfirmed", "late_evidence_unconfirmed");
 
-    static final Resolve[] ALL = values();
+    static final WriteDecision[] ALL = values();
 
     final String words;
     /** As in {@code refund_attempts.ended_as}. */
     final String endedAs;
 
-    Resolve(String words, String endedAs) {
+    WriteDecision(String words, String endedAs) {
         this.words = words;
         this.endedAs = endedAs;
     }
