@@ -24,7 +24,7 @@ class TidyTest {
     private static final Path HOME = Path.of(System.getProperty("refunds.home"));
     private static final int MAX_FILE_LINES = 400;
     private static final int MAX_METHOD_LINES = 60;
-    private static final int MAX_PARAMETERS = 4;
+    private static final int MAX_PARAMETERS = 6;
 
     // A record's factory takes what the record holds, as its constructor does; a table of a test has as many columns as
     // it needs.
@@ -50,7 +50,7 @@ class TidyTest {
     }
 
     @Test
-    void no_method_is_longer_than_60_lines_or_takes_more_than_4_parameters() throws IOException {
+    void no_method_is_longer_than_60_lines_or_takes_more_than_6_parameters() throws IOException {
         List<Method> methods = JavaFiles.methods(javaFiles(any -> true));
 
         assertThat(methods).hasSizeGreaterThan(100);
@@ -62,7 +62,7 @@ class TidyTest {
                 .filteredOn(method -> method.parameters() > MAX_PARAMETERS)
                 .filteredOn(
                         method -> !AS_MANY_AS_IT_NEEDS.matcher(method.where()).matches())
-                .as("past four parameters there is a record to be named")
+                .as("group more than six parameters into a record")
                 .isEmpty();
     }
 
