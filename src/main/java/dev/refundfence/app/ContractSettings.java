@@ -3,8 +3,8 @@ package dev.refundfence.app;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +40,7 @@ record ContractSettings(
     ProviderContract on(ProviderContract contract) {
         KeyPromise key = contract.key();
         LookupPromise lookup = contract.lookup();
-        Patience patience = contract.patience();
+        TimeLimits timeLimits = contract.timeLimits();
         Terms terms = contract.terms();
         return contract.with(new KeyPromise(key.alphabet(), key.length(), or(keyLife, key.life()), key.resend()))
                 .with(new LookupPromise(
@@ -49,14 +49,14 @@ record ContractSettings(
                         or(notFoundTimes, lookup.notFoundTimes()),
                         or(notFoundSpan, lookup.notFoundSpan()),
                         or(maxRequestsPerLookup, lookup.maxRequests())))
-                .with(new Patience(
-                        or(maxInFlight, patience.maxInFlight()),
-                        or(polling, patience.polling()),
-                        or(pendingFor, patience.pendingFor()),
-                        or(unknownFor, patience.unknownFor())))
+                .with(new TimeLimits(
+                        or(maxInFlight, timeLimits.maxInFlight()),
+                        or(polling, timeLimits.polling()),
+                        or(pendingFor, timeLimits.pendingFor()),
+                        or(unknownFor, timeLimits.unknownFor())))
                 .with(new Terms(
                         or(webhookIsProof, terms.webhookIsProof()),
-                        terms.mayBounceFor(),
+                        terms.mayReturnFor(),
                         terms.partial(),
                         terms.exponents()));
     }

@@ -4,7 +4,7 @@ import dev.refundfence.app.webhook.WebhookEndpoint;
 import dev.refundfence.app.webhook.WebhookEndpoints;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
@@ -31,7 +31,7 @@ class ProvidersConfiguration {
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 boolean isProof = providers.get(name).contract().terms().webhookIsProof();
-                Teller teller = new Teller(name, provider.account(), isProof);
+                EvidenceSource teller = new EvidenceSource(name, provider.account(), isProof);
                 doors.put(name, new WebhookEndpoint(teller, adapter(provider).webhooks(provider.webhookSecrets())));
             }
         });

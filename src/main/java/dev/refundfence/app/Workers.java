@@ -60,13 +60,13 @@ class Workers implements SmartLifecycle {
         int left = awaitEndOfClaims(started);
         factory.shutdown();
         factory.awaitTermination(LONGEST_STOP.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
-        while (calls.unstoredReceipts() > 0 && System.nanoTime() - started < LONGEST_STOP.toNanos()) {
+        while (calls.unstoredResults() > 0 && System.nanoTime() - started < LONGEST_STOP.toNanos()) {
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }
-        if (calls.unstoredReceipts() > 0) {
+        if (calls.unstoredResults() > 0) {
             LOG.warn(
                     "{} replies could not be stored; they are in the log, and will be looked up",
-                    calls.unstoredReceipts());
+                    calls.unstoredResults());
         } else if (factory.isTerminated()) {
             LOG.info("workers have stopped; no call was in flight, and {} claims are left to their lease", left);
         } else {

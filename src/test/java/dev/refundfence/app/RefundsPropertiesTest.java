@@ -265,10 +265,11 @@ class RefundsPropertiesTest {
 
         assertThat(usual).isEqualTo(LedgerGateway.CONTRACT);
         assertThat(agreed.key().life()).isZero();
-        assertThat(agreed.patience().polling()).containsExactly(Duration.ofSeconds(7), Duration.ofSeconds(9));
+        assertThat(agreed.timeLimits().polling()).containsExactly(Duration.ofSeconds(7), Duration.ofSeconds(9));
         assertThat(agreed.terms().webhookIsProof()).isTrue();
         assertThat(agreed.lookup()).isEqualTo(usual.lookup());
-        assertThat(agreed.patience().maxInFlight()).isEqualTo(usual.patience().maxInFlight());
+        assertThat(agreed.timeLimits().maxInFlight())
+                .isEqualTo(usual.timeLimits().maxInFlight());
     }
 
     private static List<String> faults(Map<String, String> changes) {

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
@@ -59,11 +59,11 @@ public final class ProviderCall {
             case Refused refused when refused.reason() == Reason.ALREADY_BEGUN -> new Unknown(refused.detail());
             case Refused refused -> new NotSent(refused.detail());
             case Begun(CallOrder order) -> {
-                ProviderReply reply = exchange(order, kind, started);
+                ProviderResult reply = exchange(order, kind, started);
                 LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), reply.outcome());
                 unstored.put(
                         fence,
-                        () -> store(order, new CallResult(order.key(), fence, kind, reply.outcome(), reply.heard())));
+                        () -> store(order, new CallResult(order.key(), fence, kind, reply.outcome(), reply.reply())));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-receipt").start(() -> keepTrying(fence));
                 }
@@ -73,7 +73,7 @@ public final class ProviderCall {
     }
 
     /** Stores this claim's receipt if that is still to be done. Throws while the database is away. */
-    void storeReceipt(Fence fence) {
+    void storeResult(Fence fence) {
         Runnable store = unstored.get(fence);
         if (store != null) {
             store.run();
@@ -82,7 +82,7 @@ public final class ProviderCall {
     }
 
     /** How many receipts wait for the database. They are lost if the process ends now. */
-    public int unstoredReceipts() {
+    public int unstoredResults() {
         return unstored.size();
     }
 
@@ -99,27 +99,27 @@ public final class ProviderCall {
         return null;
     }
 
-    private ProviderReply exchange(CallOrder order, NextAction kind, long started) {
+    private ProviderResult exchange(CallOrder order, NextAction kind, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
         // After a stall an old request could overtake a takeover. This narrows that gap; nothing can close it.
         if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
-            return new ProviderReply(new NotSent("stalled_before_call"), null);
+            return new ProviderResult(new NotSent("stalled_before_call"), null);
         }
         PausePoint.CALL_LEAVING.reach();
-        ProviderReply reply = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
+        ProviderResult reply = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
         PausePoint.REPLY_HEARD.reach();
         calls.made(order, kind, reply.outcome());
         return reply;
     }
 
     // By the most trusted way that is open. Where there is none, the write judges what the provider has told.
-    private static ProviderReply lookUp(ProviderGateway gateway, CallOrder order) {
+    private static ProviderResult lookUp(ProviderGateway gateway, CallOrder order) {
         return gateway.contract()
                 .lookup()
                 .way(order.providerRefundId() != null)
                 .map(way -> gateway.lookUp(order, way))
-                .orElseGet(() -> new ProviderReply(new Unknown("nothing_to_look_up_by"), null));
+                .orElseGet(() -> new ProviderResult(new Unknown("nothing_to_look_up_by"), null));
     }
 
     private void store(CallOrder order, CallResult receipt) {
@@ -141,7 +141,7 @@ public final class ProviderCall {
 
     private boolean tryToStore(Fence fence) {
         try {
-            storeReceipt(fence);
+            storeResult(fence);
             return true;
         } catch (CommitUnknownException | DatabaseFailedException e) {
             LOG.warn(

@@ -113,7 +113,7 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     WriteAnswer write(Fence fence) {
         // In a transaction of its own: a superseded write would roll it back.
-        call.storeReceipt(fence);
+        call.storeResult(fence);
         return writes.write(fence);
     }
 }

@@ -36,12 +36,12 @@ public interface ProviderGateway {
     }
 
     /** Sends {@code order.sentRequest()}, which must not be null, under the order's provider key. */
-    ProviderReply send(CallOrder order);
+    ProviderResult send(CallOrder order);
 
     /**
      * Asks what became of the order, in that way and in no other.
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null
      */
-    ProviderReply lookUp(CallOrder order, Way way);
+    ProviderResult lookUp(CallOrder order, Way way);
 }

@@ -1,10 +1,10 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 final class FakeProvider implements ProviderGateway {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> movements = new CopyOnWriteArrayList<>();
-    private final Queue<Function<CallOrder, ProviderReply>> script = new ConcurrentLinkedQueue<>();
+    private final Queue<Function<CallOrder, ProviderResult>> script = new ConcurrentLinkedQueue<>();
     private volatile ProviderContract contract = StoreFixture.CONTRACT;
     private volatile Function<CallOrder, String> words = order -> "refund " + order.providerKey();
 
@@ -38,7 +38,7 @@ final class FakeProvider implements ProviderGateway {
     }
 
     /** The next request is answered so, whatever it is. */
-    void answersNext(Function<CallOrder, ProviderReply> answer) {
+    void answersNext(Function<CallOrder, ProviderResult> answer) {
         script.add(answer);
     }
 
@@ -65,18 +65,18 @@ final class FakeProvider implements ProviderGateway {
         return new Providers(Map.of(StoreFixture.LEDGER, this));
     }
 
-    ProviderReply carryOut(CallOrder order) {
+    ProviderResult carryOut(CallOrder order) {
         movements.add(order.providerKey().value());
         return done(order);
     }
 
-    static ProviderReply silence(ProviderOutcome outcome) {
-        return new ProviderReply(outcome, null);
+    static ProviderResult silence(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, null);
     }
 
-    private static ProviderReply done(CallOrder order) {
-        return new ProviderReply(
-                new Succeeded("re-" + order.providerKey()), new Heard("DONE", order.amount(), "{\"status\":\"DONE\"}"));
+    private static ProviderResult done(CallOrder order) {
+        return new ProviderResult(
+                new Succeeded("re-" + order.providerKey()), new Reply("DONE", order.amount(), "{\"status\":\"DONE\"}"));
     }
 
     @Override
@@ -95,23 +95,23 @@ final class FakeProvider implements ProviderGateway {
     }
 
     @Override
-    public ProviderReply send(CallOrder order) {
+    public ProviderResult send(CallOrder order) {
         requests.add("send " + order.providerKey());
         return answer(order, this::carryOut);
     }
 
     @Override
-    public ProviderReply lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder order, Way way) {
         requests.add("lookup " + order.providerKey());
         return answer(
                 order,
                 asked -> movements(asked.providerKey().value()) > 0
                         ? done(asked)
-                        : new ProviderReply(new NotFound("by_key"), new Heard("404", null, "{}")));
+                        : new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
     }
 
-    private ProviderReply answer(CallOrder order, Function<CallOrder, ProviderReply> usual) {
-        Function<CallOrder, ProviderReply> scripted = script.poll();
+    private ProviderResult answer(CallOrder order, Function<CallOrder, ProviderResult> usual) {
+        Function<CallOrder, ProviderResult> scripted = script.poll();
         return (scripted == null ? usual : scripted).apply(order);
     }
 }

@@ -3,8 +3,8 @@ package dev.refundfence.activity;
 import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
@@ -86,7 +86,7 @@ class KeyLifeTest {
     private RefundStatus notFound(long job) {
         store.rows.goesBy(job, "1 MINUTE");
         Fence lookUp = claimed(job, NextAction.RECONCILE);
-        provider.answersNext(order -> new ProviderReply(new NotFound("by_key"), new Heard("404", null, "{}")));
+        provider.answersNext(order -> new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
         return worker.lookUpAndWrite(lookUp).refund();
     }
 

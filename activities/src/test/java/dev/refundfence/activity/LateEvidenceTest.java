@@ -3,8 +3,8 @@ package dev.refundfence.activity;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -175,7 +175,7 @@ class LateEvidenceTest {
         assertThat(store.claim(job).result()).isEqualTo(CLOSED);
     }
 
-    private static ProviderReply reply(ProviderOutcome outcome) {
-        return new ProviderReply(outcome, new Heard("200", null, "{}"));
+    private static ProviderResult reply(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, new Reply("200", null, "{}"));
     }
 }

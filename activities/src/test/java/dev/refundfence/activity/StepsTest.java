@@ -4,7 +4,7 @@ import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
@@ -95,9 +95,9 @@ class StepsTest {
     @CsvSource({"succeeded, COMPLETE", "pending, RESCHEDULE", "declined, FAIL", "mismatch, MANUAL_REVIEW"})
     void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
-        PROVIDER.answersNext(order -> new ProviderReply(
+        PROVIDER.answersNext(order -> new ProviderResult(
                 OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words"),
-                new CallResult.Heard("200", null, "{}")));
+                new CallResult.Reply("200", null, "{}")));
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         store.takenOver(fence);

@@ -5,7 +5,7 @@ import static dev.refundfence.refund.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
@@ -46,7 +46,7 @@ class UnstoredReceiptTest {
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         line.refuseConnections(0);
         assertThat(worker.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(worker.call.unstoredReceipts()).isZero();
+        assertThat(worker.call.unstoredResults()).isZero();
     }
 
     @Test
@@ -88,14 +88,14 @@ class UnstoredReceiptTest {
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);
     }
 
-    private Fence sentIntoAnOutage(Function<CallOrder, ProviderReply> answer) {
+    private Fence sentIntoAnOutage(Function<CallOrder, ProviderResult> answer) {
         Fence fence = store.held();
         provider.answersNext(order -> {
             line.refuseConnections(Integer.MAX_VALUE);
             return answer.apply(order);
         });
         worker.send(fence);
-        assertThat(worker.call.unstoredReceipts()).isEqualTo(1);
+        assertThat(worker.call.unstoredResults()).isEqualTo(1);
         assertThat(store.rows.attempt(fence).getHeard()).isNull();
         return fence;
     }

@@ -70,7 +70,7 @@ public enum Archetype {
         return new LookupPromise(List.of(ways), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 3);
     }
 
-    private static Terms terms(boolean webhookIsProof, Duration mayBounceFor) {
-        return new Terms(webhookIsProof, mayBounceFor, true, Map.of());
+    private static Terms terms(boolean webhookIsProof, Duration mayReturnFor) {
+        return new Terms(webhookIsProof, mayReturnFor, true, Map.of());
     }
 }

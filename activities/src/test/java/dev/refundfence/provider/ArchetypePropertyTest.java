@@ -100,17 +100,17 @@ class ArchetypePropertyTest {
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
                 case Decision.Fail refusal ->
                     assertThat(provider.isStillMoved()).isFalse();
-                case Decision.Review review -> assertThat(review.why().words()).isNotEmpty();
+                case Decision.Review review -> assertThat(review.why().text()).isNotEmpty();
                 case Reschedule next -> fail("not the end: " + next);
             }
         }
 
         /** Every budget once after the other, and what a round of look-ups and a flight take after the last of them began. */
         Duration latestEnd() {
-            return contract.patience()
+            return contract.timeLimits()
                     .pendingFor()
-                    .plus(contract.patience().unknownFor().multipliedBy(3))
-                    .plus(contract.patience().maxInFlight().multipliedBy(2))
+                    .plus(contract.timeLimits().unknownFor().multipliedBy(3))
+                    .plus(contract.timeLimits().maxInFlight().multipliedBy(2))
                     .plus(contract.lookup().visibilityDelay())
                     .plus(contract.lookup().notFoundSpan().multipliedBy(3));
         }

@@ -58,7 +58,7 @@ final class ChancyProvider {
             case 0 -> new NotSent("connect_refused");
             case 1 -> new Unknown("lost on the way there");
             case 2 -> {
-                onTheWay.add(now.plus(within(contract.patience().maxInFlight())));
+                onTheWay.add(now.plus(within(contract.timeLimits().maxInFlight())));
                 yield new Unknown("delayed");
             }
             case 3, 4 -> {
@@ -152,7 +152,7 @@ final class ChancyProvider {
         }
         Instant ends = random.nextBoolean() ? now : now.plus(within(Duration.ofDays(2)));
         boolean succeeds = random.nextInt(4) > 0;
-        Duration bounce = contract.terms().mayBounceFor();
+        Duration bounce = contract.terms().mayReturnFor();
         // Soon, or nobody would be looking any more.
         boolean bounces = succeeds && bounce.isPositive() && random.nextInt(3) == 0;
         Instant back = bounces ? ends.plus(within(bounce.compareTo(SOON) < 0 ? bounce : SOON)) : null;

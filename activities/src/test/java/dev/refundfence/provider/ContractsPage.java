@@ -110,17 +110,17 @@ final class ContractsPage {
         all.put("not-found-times", contract.lookup().notFoundTimes() + "");
         all.put("not-found-span", Spoken.time(contract.lookup().notFoundSpan()));
         all.put("max-requests-per-lookup", contract.lookup().maxRequests() + "");
-        all.put("max-in-flight", Spoken.time(contract.patience().maxInFlight()));
-        all.put("polling", words(contract.patience().polling().stream().map(Spoken::time)));
-        all.put("pending-for", Spoken.time(contract.patience().pendingFor()));
-        all.put("unknown-for", Spoken.time(contract.patience().unknownFor()));
+        all.put("max-in-flight", Spoken.time(contract.timeLimits().maxInFlight()));
+        all.put("polling", words(contract.timeLimits().polling().stream().map(Spoken::time)));
+        all.put("pending-for", Spoken.time(contract.timeLimits().pendingFor()));
+        all.put("unknown-for", Spoken.time(contract.timeLimits().unknownFor()));
         all.put("connect-timeout", Spoken.time(contract.wire().connect()));
         all.put("read-timeout", Spoken.time(contract.wire().read()));
         all.put(
                 "calls-per-second",
                 String.format(Locale.ROOT, "%.0f", contract.wire().callsPerSecond()));
         all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
-        all.put("may-bounce-for", Spoken.time(contract.terms().mayBounceFor()));
+        all.put("may-bounce-for", Spoken.time(contract.terms().mayReturnFor()));
         all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.terms().exponents()));
         return all;

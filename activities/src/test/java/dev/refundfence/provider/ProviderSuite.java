@@ -56,7 +56,7 @@ public abstract class ProviderSuite {
     }
 
     /** What came of one exchange, and what the provider was asked for it. */
-    record Exchange(ProviderReply reply, List<String> requests) {
+    record Exchange(ProviderResult reply, List<String> requests) {
         ProviderOutcome outcome() {
             return reply.outcome();
         }
@@ -74,7 +74,7 @@ public abstract class ProviderSuite {
         RawServer server = new RawServer(reaction);
         ProviderGateway gateway = speech.gateway(server.address(), readTimeout);
         CallOrder order = rendered(gateway);
-        ProviderReply reply = switch (kind) {
+        ProviderResult reply = switch (kind) {
             case SEND -> gateway.send(order);
             case RECONCILE -> gateway.lookUp(order, speech.way());
         };
@@ -167,7 +167,7 @@ public abstract class ProviderSuite {
     void a_request_that_nobody_answered_is_unknown_and_not_repeated(NextAction kind) throws IOException {
         Exchange cut = exchange(silence(), LONG, kind);
 
-        assertThat(cut.reply()).isEqualTo(new ProviderReply(new Unknown("connection_lost"), null));
+        assertThat(cut.reply()).isEqualTo(new ProviderResult(new Unknown("connection_lost"), null));
         assertThat(cut.requests()).hasSize(1);
     }
 
@@ -249,7 +249,7 @@ public abstract class ProviderSuite {
     @CsvSource({"DONE", "PENDING", "ENDED", "OTHER_AMOUNT"})
     void what_is_kept_of_an_answer_is_nobodys_secret(Tells told) throws IOException {
         for (Exchange heard : List.of(send(speech.reply(told)), lookUp(speech.found(told)))) {
-            assertThat(heard.reply().heard().payload())
+            assertThat(heard.reply().reply().payload())
                     .isNotEmpty()
                     .doesNotContain(ProviderSpeech.PRIVATE, speech.secret());
         }

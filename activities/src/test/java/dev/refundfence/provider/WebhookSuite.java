@@ -37,7 +37,7 @@ public abstract class WebhookSuite extends ProviderSuite {
                 .isEqualTo(speech.order().providerKey().value());
         assertThat(event.event().meaning().apply(speech.order()))
                 .isEqualTo(lookUp(speech.found(told)).outcome());
-        assertThat(event.event().heard().payload()).doesNotContain(ProviderSpeech.PRIVATE);
+        assertThat(event.event().reply().payload()).doesNotContain(ProviderSpeech.PRIVATE);
     }
 
     @Test

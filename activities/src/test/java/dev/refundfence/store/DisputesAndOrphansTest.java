@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
 class DisputesAndOrphansTest {
-    private static final EvidenceInbox.Teller LEDGER =
-            new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final EvidenceInbox.EvidenceSource LEDGER =
+            new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
     static StoreFixture store;
     private final EvidenceInbox events = new EvidenceInbox(store.transactions);
     private final Reviews reviews = new Reviews(store.transactions);
@@ -96,7 +96,7 @@ class DisputesAndOrphansTest {
                 refund + status,
                 new ProviderEvent.About(null, refund),
                 order -> new ProviderOutcome.Unknown(status),
-                new CallResult.Heard(status, null, "{}"));
+                new CallResult.Reply(status, null, "{}"));
         return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
     }
 }

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
@@ -20,7 +20,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.InboxAnswer;
 import dev.refundfence.store.job.RefundHistory;
 import java.util.List;
@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class EventTest {
 
-    private static final Teller HINTING = new Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-    private static final Teller PROVING = new Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+    private static final EvidenceSource HINTING = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final EvidenceSource PROVING = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     static StoreFixture store;
 
@@ -147,7 +147,7 @@ class EventTest {
                 "id-" + closed.jobId(),
                 new About(null, "pr-" + closed.jobId()),
                 order -> new Succeeded("pr-" + closed.jobId()),
-                new Heard("OK", null, "{}"));
+                new Reply("OK", null, "{}"));
         assertThat(stored(HINTING, event).wake()).isFalse();
     }
 
@@ -179,7 +179,7 @@ class EventTest {
     @Test
     void event_of_another_account_is_not_about_our_refund() {
         Fence fence = store.sending();
-        Teller other = new Teller(StoreFixture.LEDGER, "another", true);
+        EvidenceSource other = new EvidenceSource(StoreFixture.LEDGER, "another", true);
         unmatched(other, succeeded("other-" + fence.jobId(), fence));
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isZero();
     }
@@ -209,13 +209,13 @@ class EventTest {
         return new EvidenceInbox(store.transactions);
     }
 
-    private static InboxAnswer.Matched stored(Teller teller, ProviderEvent event) {
+    private static InboxAnswer.Matched stored(EvidenceSource teller, ProviderEvent event) {
         InboxAnswer answer = events().store(teller, event);
         assertThat(answer).isInstanceOf(InboxAnswer.Matched.class);
         return (InboxAnswer.Matched) answer;
     }
 
-    private static InboxAnswer.Unmatched unmatched(Teller teller, ProviderEvent event) {
+    private static InboxAnswer.Unmatched unmatched(EvidenceSource teller, ProviderEvent event) {
         InboxAnswer answer = events().store(teller, event);
         assertThat(answer).isInstanceOf(InboxAnswer.Unmatched.class);
         return (InboxAnswer.Unmatched) answer;
@@ -226,7 +226,7 @@ class EventTest {
     }
 
     private static ProviderEvent event(String id, String providerKey, Function<CallOrder, ProviderOutcome> meaning) {
-        return new ProviderEvent(id, new About(providerKey, null), meaning, new Heard("OK", null, "{}"));
+        return new ProviderEvent(id, new About(providerKey, null), meaning, new Reply("OK", null, "{}"));
     }
 
     private static String key(Fence fence) {

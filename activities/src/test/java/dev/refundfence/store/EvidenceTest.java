@@ -130,8 +130,8 @@ class EvidenceTest {
         long hint = store.told(job, ProviderEvent.CHANGED, false);
 
         assertThat(store.rows.job(job).getNextRunAt())
-                .isAfterOrEqualTo(
-                        written.plus(StoreFixture.CONTRACT.patience().polling().getFirst()))
+                .isAfterOrEqualTo(written.plus(
+                        StoreFixture.CONTRACT.timeLimits().polling().getFirst()))
                 .isBefore(written.plus(Duration.ofHours(1)));
         assertThat(store.rows.unread(job)).containsExactly(hint);
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
@@ -152,7 +152,7 @@ record LateScene(
             case CLAIM -> store.claim(closed.jobId(), asking);
             case CLAIM_OTHER -> store.claim(closed.jobId(), UUID.randomUUID());
             case BEGIN -> store.begin(claim, NextAction.RECONCILE);
-            case BOUNCE -> store.write(claim, new VerifyDecision.Bounced("account_closed"));
+            case BOUNCE -> store.write(claim, new VerifyDecision.Returned("account_closed"));
             case CONFIRMED -> store.write(claim, new VerifyDecision.Confirmed());
             case UNCONFIRMED -> store.write(claim, new VerifyDecision.Unconfirmed(Duration.ofHours(1)));
             case OBSERVE -> observe();
@@ -167,9 +167,9 @@ record LateScene(
                 "late-" + UUID.randomUUID(),
                 new ProviderEvent.About(store.rows.job(closed.jobId()).getProviderKey(), null),
                 order -> outcome,
-                new Heard(outcome.word(), null, "{}"));
+                new Reply(outcome.word(), null, "{}"));
         return new EvidenceInbox(store.transactions)
-                .store(new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+                .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
     }
 
     private static Failed bounced(ExpectedVersion success) {

@@ -4,7 +4,7 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
@@ -13,7 +13,7 @@ import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.InboxAnswer.Unmatched;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.review.Reviews;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class LaterMatchTest {
 
-    private static final Teller LEDGER = new Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final EvidenceSource LEDGER = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
 
     private StoreFixture store;
     private OverdueRefunds sweeps;
@@ -89,7 +89,7 @@ class LaterMatchTest {
     void another_accounts_id_and_an_id_beside_anothers_key_are_not_ours() {
         Fence fence = store.sending();
         String id = "pr-" + fence.jobId();
-        told(new Teller(StoreFixture.LEDGER, "another", false), null, id);
+        told(new EvidenceSource(StoreFixture.LEDGER, "another", false), null, id);
         told(LEDGER, "anothers-key", id);
         idTurnsUp(fence);
 
@@ -130,12 +130,12 @@ class LaterMatchTest {
         assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");
     }
 
-    private long told(Teller teller, @Nullable String key, String id) {
+    private long told(EvidenceSource teller, @Nullable String key, String id) {
         ProviderEvent event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new About(key, id),
                 order -> new Succeeded(id),
-                new Heard("OK", null, "{}"));
+                new Reply("OK", null, "{}"));
         return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
     }
 

@@ -190,8 +190,9 @@ enum Operation {
                 "event-" + job,
                 new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
                 order -> new Succeeded("pr-" + job),
-                new CallResult.Heard("OK", null, "{}"));
-        EvidenceInbox.Teller teller = new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+                new CallResult.Reply("OK", null, "{}"));
+        EvidenceInbox.EvidenceSource teller =
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
         return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(teller, event));
     }
 

@@ -110,7 +110,7 @@ class ReceiptTest {
 
         RefundHistory history = store.rows.history(fence.jobId());
         RefundFacts facts = history.facts(store.rows.job(fence.jobId()));
-        assertThat(facts.asked()).isEqualTo(RECONCILE);
+        assertThat(facts.action()).isEqualTo(RECONCILE);
         assertThat(facts.calls()).extracting(RefundFacts.Call::isOpenSend).containsExactly(true, false);
         assertThat(facts.firstSentAt()).isEqualTo(facts.calls().getFirst().calledAt());
         assertThat(history.lastOutcome()).isEqualTo(new Pending("pr-1", "in_transit"));
@@ -119,6 +119,6 @@ class ReceiptTest {
     }
 
     private static CallResult success(RefundKey key, Fence fence) {
-        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new CallResult.Heard("200", null, "{}"));
+        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new CallResult.Reply("200", null, "{}"));
     }
 }

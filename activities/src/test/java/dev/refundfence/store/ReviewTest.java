@@ -2,7 +2,7 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.OperationKey;
@@ -198,9 +198,9 @@ class ReviewTest {
                 "stranger-" + UUID.randomUUID(),
                 new ProviderEvent.About("not-ours", null),
                 order -> new Succeeded("never asked"),
-                new Heard("OK", null, words));
+                new Reply("OK", null, words));
         InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
-                .store(new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+                .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10))
                 .singleElement()
                 .satisfies(orphan -> {

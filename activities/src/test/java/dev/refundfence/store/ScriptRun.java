@@ -8,8 +8,8 @@ import dev.refundfence.model.Script.Outcome;
 import dev.refundfence.model.Script.Request;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
@@ -101,8 +101,8 @@ final class ScriptRun implements AutoCloseable {
                 new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
         };
         // In the model a polling interval holds nothing up.
-        Patience usual = replays.patience();
-        Patience patience = new Patience(
+        TimeLimits usual = replays.timeLimits();
+        TimeLimits patience = new TimeLimits(
                 usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
         return new ProviderContract(key, replays.lookup(), patience, replays.wire(), replays.terms());
     }

@@ -33,7 +33,7 @@ import java.util.UUID;
 /** Carries out the model's operations with the real store, and puts its answers into the model's words. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
-    private static final CallResult.Heard WORDS = new CallResult.Heard("200", null, "{}");
+    private static final CallResult.Reply WORDS = new CallResult.Reply("200", null, "{}");
 
     String carryOut(Operation operation) {
         return switch (operation) {
@@ -95,7 +95,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 },
                 (locked, contract) -> {
                     read.append(reading(
-                            locked, FencedWrites.judgeClosed(locked, contract) instanceof VerifyDecision.Bounced));
+                            locked, FencedWrites.judgeClosed(locked, contract) instanceof VerifyDecision.Returned));
                     return end(write.decision());
                 });
         return answer.result().word() + read;
@@ -128,7 +128,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
 
     private static VerifyDecision end(WriteDecision resolve) {
         return switch (resolve) {
-            case RETURN -> new VerifyDecision.Bounced("account_closed");
+            case RETURN -> new VerifyDecision.Returned("account_closed");
             case ALERT -> new VerifyDecision.Confirmed();
             case AGREE -> new VerifyDecision.Refuted();
             case PAID_TWICE -> new VerifyDecision.PaidTwice();
@@ -178,7 +178,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         ? CallOutcome.SUCCEEDED
                         : CallOutcome.FAILED);
         InboxAnswer answer = session.events.store(
-                new EvidenceInbox.Teller(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
                 new ProviderEvent(
                         refund.id + "-" + event,
                         new ProviderEvent.About(refund.providerKey, null),

@@ -17,9 +17,9 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
 import dev.refundfence.refund.ProviderOutcome;
@@ -69,7 +69,8 @@ public final class StoreFixture implements AutoCloseable {
     public static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
             new LookupPromise(List.of(Way.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
-            new Patience(Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
+            new TimeLimits(
+                    Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
             new Terms(false, Terms.FOR_EVER, true, Map.of("TWD", 0)));
 
@@ -326,7 +327,7 @@ public final class StoreFixture implements AutoCloseable {
                                     LEDGER, ACCOUNT, "event", "event/default/" + UUID.randomUUID(), verified),
                             NewObservation.About.job(jobId, null, null),
                             outcome,
-                            new CallResult.Heard(outcome.word(), null, "{}")));
+                            new CallResult.Reply(outcome.word(), null, "{}")));
             EvidenceRule.arrived(refund, refund.history().observation(id));
             return id;
         });
@@ -355,7 +356,7 @@ public final class StoreFixture implements AutoCloseable {
                 fence,
                 kind,
                 outcome,
-                new CallResult.Heard("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+                new CallResult.Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
     }
 
     /** A fence of that row that was never given. */

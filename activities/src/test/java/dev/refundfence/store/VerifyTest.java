@@ -152,7 +152,7 @@ class VerifyTest {
         long job = store.closedAsFailed().jobId();
         store.told(job, new Succeeded("pr-" + job), false);
         Fence fence = store.claimed(job);
-        assertThatThrownBy(() -> store.write(fence, new VerifyDecision.Bounced("account_closed")))
+        assertThatThrownBy(() -> store.write(fence, new VerifyDecision.Returned("account_closed")))
                 .hasMessage("no transition from failed by returned");
     }
 

@@ -6,7 +6,7 @@ import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class SettlementController {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider is configured under this name");
         }
         SettlementBody body = RequestReader.readBody(request, SettlementBody.class);
-        Teller teller = new Teller(provider, gateway.account(), false);
+        EvidenceSource teller = new EvidenceSource(provider, gateway.account(), false);
         int stored = 0;
         int seenBefore = 0;
         int unmatched = 0;

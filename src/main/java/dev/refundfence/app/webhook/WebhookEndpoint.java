@@ -1,7 +1,7 @@
 package dev.refundfence.app.webhook;
 
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.store.inbox.EvidenceInbox.Teller;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 
 /**
  * Where the events of one provider come in.
@@ -9,4 +9,4 @@ import dev.refundfence.store.inbox.EvidenceInbox.Teller;
  * @param teller whose events they are
  * @param reader knows them from forged ones
  */
-public record WebhookEndpoint(Teller teller, WebhookReader reader) {}
+public record WebhookEndpoint(EvidenceSource teller, WebhookReader reader) {}

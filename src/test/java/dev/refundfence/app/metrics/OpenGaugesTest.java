@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class OpenGaugesTest {
 
-    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
-    private static final EvidenceInbox.Teller LEDGER = new EvidenceInbox.Teller("ledger", "default", false);
+    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
+    private static final EvidenceInbox.EvidenceSource LEDGER =
+            new EvidenceInbox.EvidenceSource("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
     private final OpenGauges gauges = new OpenGauges(scene.transactions, scene.registry);
@@ -113,7 +114,7 @@ class OpenGaugesTest {
         new EvidenceInbox(scene.transactions)
                 .store(
                         LEDGER,
-                        new ProviderEvent("e-1", ProviderEvent.About.NOBODY, order -> new Succeeded("pr-1"), HEARD));
+                        new ProviderEvent("e-1", ProviderEvent.About.NONE, order -> new Succeeded("pr-1"), HEARD));
         gauges.read();
         assertThat(value("refund.orphans.open")).isEqualTo(1);
         assertThat(value("refund.events.dead")).isZero();

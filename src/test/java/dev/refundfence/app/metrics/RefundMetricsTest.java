@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class RefundMetricsTest {
 
-    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
+    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
 
     private final RefundScene scene = new RefundScene();
 
@@ -138,8 +138,8 @@ class RefundMetricsTest {
 
         new EvidenceInbox(scene.transactions)
                 .store(
-                        new EvidenceInbox.Teller("ledger", "default", false),
-                        new ProviderEvent("e-1", ProviderEvent.About.NOBODY, order -> new Succeeded("pr-2"), HEARD));
+                        new EvidenceInbox.EvidenceSource("ledger", "default", false),
+                        new ProviderEvent("e-1", ProviderEvent.About.NONE, order -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))
                 .as("the same receipt is one piece of evidence")

@@ -49,7 +49,7 @@ public final class RefundScene {
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
-    private static final CallResult.Heard HEARD = new CallResult.Heard("ok", null, "{}");
+    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
 
     private final DelegatingDataSource database = new DelegatingDataSource(POOL);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -110,7 +110,7 @@ public final class RefundScene {
         String key = new RefundQueries(transactions).find(key(closed.jobId())).providerKey();
         new EvidenceInbox(transactions)
                 .store(
-                        new EvidenceInbox.Teller("ledger", "default", false),
+                        new EvidenceInbox.EvidenceSource("ledger", "default", false),
                         new ProviderEvent("e-" + key, new ProviderEvent.About(key, null), order -> outcome, HEARD));
         Fence fence = claimed(closed.jobId());
         begin(fence, NextAction.RECONCILE);

@@ -35,7 +35,7 @@ public record CallReport(Verdict verdict, String heard) {
             return switch (end) {
                 case VerifyDecision.Refuted r -> COMPLETE;
                 case VerifyDecision.Unconfirmed u -> RESCHEDULE;
-                case VerifyDecision.Bounced b -> FAIL;
+                case VerifyDecision.Returned b -> FAIL;
                 case VerifyDecision.Confirmed c -> MANUAL_REVIEW;
                 case VerifyDecision.PaidTwice p -> MANUAL_REVIEW;
                 case VerifyDecision.GivenUp g -> MANUAL_REVIEW;

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param fence the claim that heard it
  * @param kind which exchange: a send or a look-up
  * @param outcome what the adapter made of it
- * @param heard the provider's words; null if there were none, as after a time-out
+ * @param reply the provider's words; null if there were none, as after a time-out
  */
 public record CallResult(
         RefundKey key,
         Fence fence,
         NextAction kind,
         ProviderOutcome outcome,
-        @Nullable Heard heard) {
+        @Nullable Reply reply) {
 
     /**
      * The words of an answer, as far as it had them.
@@ -27,14 +27,14 @@ public record CallResult(
      * @param providerRefundId the refund that it shows, also if that is not as ordered; null if none
      * @param bankReference by which the customer's bank finds that refund, such as an ARN; null if it does not say
      */
-    public record Heard(
+    public record Reply(
             String statusWord,
             @Nullable Money amount,
             String payload,
             @Nullable String providerRefundId,
             @Nullable String bankReference) {
         /** Of an answer that names no refund beyond its outcome. */
-        public Heard(String statusWord, @Nullable Money amount, String payload) {
+        public Reply(String statusWord, @Nullable Money amount, String payload) {
             this(statusWord, amount, payload, null, null);
         }
     }

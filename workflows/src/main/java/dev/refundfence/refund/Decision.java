@@ -32,14 +32,14 @@ public sealed interface Decision {
     /**
      * What a reschedule or a review rests on.
      *
-     * @param words for people
+     * @param text for people
      * @param providerRefundId the id that a pending answer named, to be kept with the job; null if none
      */
-    record Why(String words, @Nullable String providerRefundId) {
+    record Why(String text, @Nullable String providerRefundId) {
 
         /** Names no refund. */
-        public static Why because(String words) {
-            return new Why(words, null);
+        public static Why because(String text) {
+            return new Why(text, null);
         }
     }
 }

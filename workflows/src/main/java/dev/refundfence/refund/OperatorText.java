@@ -53,10 +53,10 @@ public final class OperatorText {
                     case Decision.Complete c -> "complete: book refund " + c.providerRefundId();
                     case Decision.Reschedule r ->
                         "reschedule: " + r.next().word() + " in " + time(r.after()) + ", because "
-                                + r.why().words();
+                                + r.why().text();
                     case Decision.Fail f -> "fail: " + f.code();
                     case Decision.Review r ->
-                        "review: " + r.reason().word() + ", because " + r.why().words();
+                        "review: " + r.reason().word() + ", because " + r.why().text();
                 });
     }
 
@@ -64,7 +64,7 @@ public final class OperatorText {
     public static String decision(VerifyDecision end) {
         return line(
                 switch (end) {
-                    case VerifyDecision.Bounced b -> "returned: " + b.code();
+                    case VerifyDecision.Returned b -> "returned: " + b.code();
                     case VerifyDecision.Confirmed c -> "the money moved after all: a person books it";
                     case VerifyDecision.Unconfirmed u -> "not confirmed, look again in " + time(u.after());
                     case VerifyDecision.Refuted r -> "it is as booked";

@@ -12,11 +12,11 @@ import java.util.Optional;
  *
  * @param key what the provider makes of our key
  * @param lookup how a refund can be found again
- * @param patience how long what may take
+ * @param timeLimits how long what may take
  * @param wire timeouts and rate
  * @param terms what an event, a success and an amount are worth
  */
-public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience patience, Wire wire, Terms terms) {
+public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
 
     /**
      * What is assumed of a provider whose documentation says nothing: no key, no look-up, an hour in flight, events that are only hints,
@@ -25,7 +25,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
     public static final ProviderContract SILENT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
             LookupPromise.NONE,
-            new Patience(
+            new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1)),
                     Duration.ofDays(14),
@@ -35,27 +35,27 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
 
     /** The same provider, which says this about our key. */
     public ProviderContract with(KeyPromise promised) {
-        return new ProviderContract(promised, lookup, patience, wire, terms);
+        return new ProviderContract(promised, lookup, timeLimits, wire, terms);
     }
 
     /** The same provider, which says this about look-ups. */
     public ProviderContract with(LookupPromise promised) {
-        return new ProviderContract(key, promised, patience, wire, terms);
+        return new ProviderContract(key, promised, timeLimits, wire, terms);
     }
 
-    /** The same provider, with which we have this patience. */
-    public ProviderContract with(Patience promised) {
+    /** The same provider, with which we have this timeLimits. */
+    public ProviderContract with(TimeLimits promised) {
         return new ProviderContract(key, lookup, promised, wire, terms);
     }
 
     /** The same provider, called like this. */
     public ProviderContract with(Wire promised) {
-        return new ProviderContract(key, lookup, patience, promised, terms);
+        return new ProviderContract(key, lookup, timeLimits, promised, terms);
     }
 
     /** The same provider, on these terms. */
     public ProviderContract with(Terms promised) {
-        return new ProviderContract(key, lookup, patience, wire, promised);
+        return new ProviderContract(key, lookup, timeLimits, wire, promised);
     }
 
     /** What sending the same key with the same parameters again means. */
@@ -196,10 +196,10 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
      * @param pendingFor the budget of a pending refund
      * @param unknownFor the budget of an unknown outcome, and of a provider out of reach
      */
-    public record Patience(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
+    public record TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
 
         /** Takes a copy. Refuses negative times, and a schedule that would ask without a pause. */
-        public Patience {
+        public TimeLimits {
             polling = List.copyOf(polling);
             ContractValidation.notNegative("max-in-flight", maxInFlight);
             ContractValidation.notEmpty("polling", polling);
@@ -235,12 +235,12 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
      * What an event, a success and an amount are worth.
      *
      * @param webhookIsProof whether an authentic event alone is proof; otherwise it is a hint that a look-up must confirm
-     * @param mayBounceFor how long after a success the money may still come back; zero: never
+     * @param mayReturnFor how long after a success the money may still come back; zero: never
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
      */
     public record Terms(
-            boolean webhookIsProof, Duration mayBounceFor, boolean partial, Map<String, Integer> exponents) {
+            boolean webhookIsProof, Duration mayReturnFor, boolean partial, Map<String, Integer> exponents) {
 
         /** Nobody says when a success is final. */
         public static final Duration FOR_EVER = ContractValidation.LONGEST;
@@ -248,7 +248,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
         /** Takes a copy. Refuses a negative time, and what is no currency or no exponent of one. */
         public Terms {
             exponents = Map.copyOf(exponents);
-            ContractValidation.notNegative("may-bounce-for", mayBounceFor);
+            ContractValidation.notNegative("may-bounce-for", mayReturnFor);
             exponents.forEach(ContractValidation::exponent);
         }
     }
@@ -267,7 +267,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, Patience pa
 
     /** How long before the end of the key's life a resend must have begun, so that it still arrives inside it. */
     public Duration margin() {
-        return SLACK.plus(exchangeTimeout(1)).plus(patience.maxInFlight());
+        return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
     }
 
     /** How long after the first send a resend may still begin; zero or less means never. */

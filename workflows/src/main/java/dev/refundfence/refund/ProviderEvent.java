@@ -1,7 +1,7 @@
 package dev.refundfence.refund;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param id the provider's id of this event, the same in every repetition
  * @param about which refund it speaks of
  * @param meaning what it says about the refund that was ordered so; pure
- * @param heard its words
+ * @param reply its words
  */
-public record ProviderEvent(String id, About about, Function<CallOrder, ProviderOutcome> meaning, Heard heard) {
+public record ProviderEvent(String id, About about, Function<CallOrder, ProviderOutcome> meaning, Reply reply) {
 
     /** The meaning of an event that says that a refund changed, and not how. */
     public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
@@ -21,12 +21,12 @@ public record ProviderEvent(String id, About about, Function<CallOrder, Provider
     /** An event of that meaning: only a look-up can tell more, also of a refund that is booked. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
-                id, new About(null, providerRefundId), order -> CHANGED, new Heard(CHANGED.why(), null, "{}"));
+                id, new About(null, providerRefundId), order -> CHANGED, new Reply(CHANGED.why(), null, "{}"));
     }
 
     /** Whether it was made by {@link #changed}. */
     public boolean onlyNamesItsRefund() {
-        return heard.statusWord().equals(CHANGED.why());
+        return reply.statusWord().equals(CHANGED.why());
     }
 
     /**
@@ -39,6 +39,6 @@ public record ProviderEvent(String id, About about, Function<CallOrder, Provider
             @Nullable String providerKey, @Nullable String providerRefundId) {
 
         /** It names no refund. */
-        public static final About NOBODY = new About(null, null);
+        public static final About NONE = new About(null, null);
     }
 }

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the rules may know of a refund besides the outcome on which they decide. All times are the database's.
  *
- * @param asked what the deciding claim was for
+ * @param action what the deciding claim was for
  * @param firstSentAt when the first send was begun; null if none ever was
  * @param calls all claims of this refund, oldest first, the deciding one last, each as its row says when the decision is made: what
  *     the deciding claim's call heard is in its row by then
  * @param switchedAt when sends to the provider were last paused or resumed; null if they never were
  */
 public record RefundFacts(
-        NextAction asked,
+        NextAction action,
         @Nullable Instant firstSentAt,
         List<Call> calls,
         @Nullable Instant switchedAt) {
@@ -125,14 +125,14 @@ public record RefundFacts(
      * @param kind what it was for
      * @param claimedAt when it was given
      * @param calledAt when its call was begun; null if none was
-     * @param heard the word of the outcome; null if the call's own execution never told
+     * @param outcome the word of the outcome; null if the call's own execution never told
      */
     public record Call(
             Attempt attempt,
             NextAction kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String heard) {
+            @Nullable String outcome) {
 
         private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
@@ -148,28 +148,28 @@ public record RefundFacts(
 
         /** Whether nothing of this claim can have reached the provider: no call was begun, or its own execution told so. */
         public boolean isUnsent() {
-            return calledAt == null || NOT_SENT.equals(heard);
+            return calledAt == null || NOT_SENT.equals(outcome);
         }
 
         /** Whether the provider refused this call. */
         public boolean isDeclined() {
-            return DECLINED.equals(heard);
+            return DECLINED.equals(outcome);
         }
 
         /** Whether this was a look-up that was begun after {@code time} and found nothing. */
         boolean isNotFoundBegunAfter(Instant time) {
             return kind == NextAction.RECONCILE
-                    && NOT_FOUND.equals(heard)
+                    && NOT_FOUND.equals(outcome)
                     && calledAt != null
                     && calledAt.isAfter(time);
         }
 
         private boolean isFailureBegunAfter(Instant time) {
-            return kind == NextAction.RECONCILE && FAILED.equals(heard) && calledAt != null && calledAt.isAfter(time);
+            return kind == NextAction.RECONCILE && FAILED.equals(outcome) && calledAt != null && calledAt.isAfter(time);
         }
 
         private boolean isFruitless() {
-            return heard == null || FRUITLESS.contains(heard);
+            return outcome == null || FRUITLESS.contains(outcome);
         }
 
         /** Of a call that was begun: when. */

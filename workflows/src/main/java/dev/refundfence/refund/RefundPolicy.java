@@ -73,10 +73,10 @@ public final class RefundPolicy {
         String words = "pending at the provider: " + pending.reason();
         Why why = new Why(words, pending.providerRefundId());
         // A provider that accepted keeps its own time, so its own budget counts, from the first send on.
-        if (isUsedUp(contract.patience().pendingFor(), facts.underWaySince())) {
+        if (isUsedUp(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
-        return new Reschedule(NextAction.RECONCILE, contract.patience().pollAfter(facts.lookUps()), why);
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollAfter(facts.lookUps()), why);
     }
 
     private Decision onFailed(Failed failed) {
@@ -109,8 +109,8 @@ public final class RefundPolicy {
         }
         // A person ordered this send, and the provider has not looked at it yet.
         if (declined.replayed()
-                && facts.asked() == NextAction.SEND
-                && !isUsedUp(contract.patience().pendingFor(), facts.underWaySince())) {
+                && facts.action() == NextAction.SEND
+                && !isUsedUp(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Reschedule(
                     NextAction.SEND,
                     Backoff.asLongAgain(sinceFirstSend()),
@@ -129,10 +129,10 @@ public final class RefundPolicy {
                 .or(facts::underWaySince);
         // The refusal says that this key should not be sent again, so a not-found leads to a person here and never to a
         // resend.
-        if (notFounds.areConfirmed() || isUsedUp(contract.patience().unknownFor(), since)) {
+        if (notFounds.areConfirmed() || isUsedUp(contract.timeLimits().unknownFor(), since)) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, words);
         }
-        Duration wait = switch (facts.asked()) {
+        Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
             case RECONCILE -> Backoff.longer(notFounds.untilNext(now), fruitlessBackoff());
         };
@@ -147,7 +147,7 @@ public final class RefundPolicy {
         // Counted from the first claim that got nowhere, not from the first send: an outage that begins late has its
         // whole budget.
         Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
-        if (isUsedUp(contract.patience().unknownFor(), since.map(this::orSwitched))) {
+        if (isUsedUp(contract.timeLimits().unknownFor(), since.map(this::orSwitched))) {
             return new Review(reasonOfNotSent(notSent), why);
         }
         Duration wait = Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
@@ -174,11 +174,11 @@ public final class RefundPolicy {
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
-        return maySend ? facts.asked() : NextAction.RECONCILE;
+        return maySend ? facts.action() : NextAction.RECONCILE;
     }
 
     private Decision onUnknown(Unknown unknown) {
-        return switch (facts.asked()) {
+        return switch (facts.action()) {
             // Asked too early, a look-up finds nothing even where the money moved.
             case SEND -> reconcile(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
             case RECONCILE -> onUnanswered("the look-up did not tell: " + unknown.why());
@@ -226,7 +226,7 @@ public final class RefundPolicy {
         String words = "no send can have reached the provider";
         // A claim that never gets as far as its call is taken over, looked up and sent anew. The first time that is
         // chance; a round that goes on must have pauses and an end, or it would be a storm that nobody sees.
-        if (isUsedUp(contract.patience().unknownFor(), facts.firstLookUpAt().map(this::orSwitched))) {
+        if (isUsedUp(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::orSwitched))) {
             return review(ReviewReason.PROVIDER_UNREACHABLE, words + "; sent again and again in vain");
         }
         int inVain = facts.sendsSinceFirstLookUp();
@@ -239,7 +239,7 @@ public final class RefundPolicy {
         // Each resend restarts the look-ups, so nothing else would end a round that always ends here: one resend begun
         // after the budget of an unknown outcome is the last.
         boolean wasLast = facts.lastSendBegunAt()
-                .filter(begun -> isUsedUp(contract.patience().unknownFor(), facts.underWaySince(), begun))
+                .filter(begun -> isUsedUp(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
                 .isPresent();
         if (wasLast) {
             return review(ReviewReason.OUTCOME_UNKNOWN, words + "; sent again and again in vain");
@@ -268,7 +268,7 @@ public final class RefundPolicy {
      * arrived meanwhile may have paid (docs/fencing-guards.md, failed-looks-again).
      */
     private boolean isFailureToldAfterLanding() {
-        Duration maxInFlight = contract.patience().maxInFlight();
+        Duration maxInFlight = contract.timeLimits().maxInFlight();
         return facts.lastSendBegunAt()
                 .filter(begun -> facts.isFailureToldAfter(begun.plus(maxInFlight)))
                 .isPresent();
@@ -276,14 +276,14 @@ public final class RefundPolicy {
 
     /** Zero is not past: at that very moment the request may still be executed. */
     private Duration untilLastSendHasLanded() {
-        Duration maxInFlight = contract.patience().maxInFlight();
+        Duration maxInFlight = contract.timeLimits().maxInFlight();
         return facts.lastSendBegunAt()
                 .map(begun -> Duration.between(now, begun.plus(maxInFlight)))
                 .orElse(Duration.ofNanos(-1));
     }
 
     private boolean isUnknownForTooLong() {
-        return isUsedUp(contract.patience().unknownFor(), facts.underWaySince());
+        return isUsedUp(contract.timeLimits().unknownFor(), facts.underWaySince());
     }
 
     private boolean isUsedUp(Duration budget, Optional<Instant> since) {

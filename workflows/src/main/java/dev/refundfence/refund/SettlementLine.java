@@ -1,7 +1,7 @@
 package dev.refundfence.refund;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -68,7 +68,7 @@ public record SettlementLine(
                 String.valueOf(line),
                 new ProviderEvent.About(providerKey, providerRefundId),
                 this::meaning,
-                new Heard(status.word(), amount, "{}"));
+                new Reply(status.word(), amount, "{}"));
     }
 
     private ProviderOutcome meaning(CallOrder order) {

@@ -8,7 +8,7 @@ public sealed interface VerifyDecision {
     /** The word that is stored as the end of the claim. */
     default String word() {
         return switch (this) {
-            case Bounced b -> Cause.RETURNED.word();
+            case Returned b -> Cause.RETURNED.word();
             case Confirmed c -> "confirmed";
             case Refuted r -> "refuted";
             case Unconfirmed u -> "unconfirmed";
@@ -18,7 +18,7 @@ public sealed interface VerifyDecision {
     }
 
     /** The money of a success came back: it is booked so. {@code code}: the provider's word for it. */
-    record Bounced(String code) implements VerifyDecision {}
+    record Returned(String code) implements VerifyDecision {}
 
     /** The money of a failure moved all the same: a person books it. What was heard stands in the observations. */
     record Confirmed() implements VerifyDecision {}

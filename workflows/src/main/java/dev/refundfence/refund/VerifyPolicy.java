@@ -44,14 +44,14 @@ public final class VerifyPolicy {
     /**
      * What was told.
      *
-     * @param heard by this look-up
+     * @param lookUp by this look-up
      * @param proofs what else is proven, among the unread evidence
      * @param hints what else was told, among the same
      */
-    public record Told(ProviderOutcome heard, List<ProviderOutcome> proofs, List<ProviderOutcome> hints) {
+    public record Evidence(ProviderOutcome lookUp, List<ProviderOutcome> proofs, List<ProviderOutcome> hints) {
 
         /** Takes copies. */
-        public Told {
+        public Evidence {
             proofs = List.copyOf(proofs);
             hints = List.copyOf(hints);
         }
@@ -77,7 +77,7 @@ public final class VerifyPolicy {
     }
 
     /** What became of the look-up; {@code now} is the database's time. */
-    public static VerifyDecision decide(Closed closed, Told told, ProviderContract contract, Instant now) {
+    public static VerifyDecision decide(Closed closed, Evidence told, ProviderContract contract, Instant now) {
         return switch (closed.state()) {
             case SUCCEEDED -> {
                 // Before any bounce: the money of one came back and that of the other is gone, so the balance must not
@@ -89,7 +89,7 @@ public final class VerifyPolicy {
                     yield new VerifyDecision.Refuted();
                 }
                 Failed bounce = bounce(closed, told);
-                yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyDecision.Bounced(bounce.code());
+                yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyDecision.Returned(bounce.code());
             }
             case FAILED -> {
                 if (hasEndedSince(told, contract)) {
@@ -103,16 +103,16 @@ public final class VerifyPolicy {
     }
 
     /** Whether only "it changed" was told, and the look-up shows the booked success. */
-    private static boolean isStillAsBooked(Closed closed, Told told) {
+    private static boolean isStillAsBooked(Closed closed, Evidence told) {
         return told.hints().contains(ProviderEvent.CHANGED)
-                && told.heard() instanceof Succeeded still
+                && told.lookUp() instanceof Succeeded still
                 && still.providerRefundId().equals(closed.providerRefundId())
                 && Stream.concat(told.proofs().stream(), told.hints().stream()).noneMatch(Failed.class::isInstance);
     }
 
     /** The failure of the very refund that is booked; null if none is proven. */
-    private static @Nullable Failed bounce(Closed closed, Told told) {
-        if (told.heard() instanceof Succeeded still && still.providerRefundId().equals(closed.providerRefundId())) {
+    private static @Nullable Failed bounce(Closed closed, Evidence told) {
+        if (told.lookUp() instanceof Succeeded still && still.providerRefundId().equals(closed.providerRefundId())) {
             // One of the two is older than the other, and which one it is is not to be guessed.
             return null;
         }
@@ -133,28 +133,28 @@ public final class VerifyPolicy {
      * Whether the refund whose success was told has failed by now: its money came back before anybody booked it. A failure is the end of a
      * refund, so the success is the older news; unless the provider executes again what had failed.
      */
-    private static boolean hasEndedSince(Told told, ProviderContract contract) {
+    private static boolean hasEndedSince(Evidence told, ProviderContract contract) {
         return contract.key().resend().leavesFailedAlone()
-                && told.heard() instanceof Failed end
+                && told.lookUp() instanceof Failed end
                 && Stream.concat(told.proofs().stream(), told.hints().stream())
                         .filter(Succeeded.class::isInstance)
                         .allMatch(success -> end.providerRefundId().equals(success.namedRefundId()));
     }
 
-    private static boolean hasMoved(Told told) {
+    private static boolean hasMoved(Evidence told) {
         return concat(told).stream().anyMatch(Succeeded.class::isInstance);
     }
 
-    private static List<ProviderOutcome> concat(Told told) {
-        return Stream.concat(Stream.of(told.heard()), told.proofs().stream()).toList();
+    private static List<ProviderOutcome> concat(Evidence told) {
+        return Stream.concat(Stream.of(told.lookUp()), told.proofs().stream()).toList();
     }
 
     private static VerifyDecision unconfirmed(Closed closed, ProviderContract contract, Instant now) {
-        ProviderContract.Patience patience = contract.patience();
+        ProviderContract.TimeLimits timeLimits = contract.timeLimits();
         boolean usedUp =
-                closed.since() != null && Duration.between(closed.since(), now).compareTo(patience.unknownFor()) >= 0;
+                closed.since() != null && Duration.between(closed.since(), now).compareTo(timeLimits.unknownFor()) >= 0;
         return usedUp
                 ? new VerifyDecision.GivenUp()
-                : new VerifyDecision.Unconfirmed(patience.pollAfter(closed.lookUps()));
+                : new VerifyDecision.Unconfirmed(timeLimits.pollAfter(closed.lookUps()));
     }
 }

@@ -3,9 +3,9 @@ package dev.refundfence.refund;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class Contracts {
     static final List<Duration> POLLING = List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(1));
 
     static final LookupPromise LOOKUP = new LookupPromise(List.of(Way.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
-    static final Patience PATIENCE = new Patience(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
+    static final TimeLimits PATIENCE = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
     static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
 
     static final Terms TERMS = new Terms(false, Duration.ZERO, true, Map.of());

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
 import java.time.Duration;
@@ -48,11 +48,11 @@ class ProviderContractTest {
                 new Wrong("not-found-times", () -> new LookupPromise(BY_KEY, OK, 0, OK, 1)),
                 new Wrong("not-found-span", () -> new LookupPromise(BY_KEY, OK, 1, NEGATIVE, 1)),
                 new Wrong("max-requests-per-lookup", () -> new LookupPromise(BY_KEY, OK, 1, OK, 0)),
-                new Wrong("max-in-flight", () -> new Patience(NEGATIVE, POLLING, OK, OK)),
-                new Wrong("polling", () -> new Patience(OK, List.of(), OK, OK)),
-                new Wrong("polling", () -> new Patience(OK, List.of(OK, Duration.ZERO), OK, OK)),
-                new Wrong("pending-for", () -> new Patience(OK, POLLING, NEGATIVE, OK)),
-                new Wrong("unknown-for", () -> new Patience(OK, POLLING, OK, NEGATIVE)),
+                new Wrong("max-in-flight", () -> new TimeLimits(NEGATIVE, POLLING, OK, OK)),
+                new Wrong("polling", () -> new TimeLimits(OK, List.of(), OK, OK)),
+                new Wrong("polling", () -> new TimeLimits(OK, List.of(OK, Duration.ZERO), OK, OK)),
+                new Wrong("pending-for", () -> new TimeLimits(OK, POLLING, NEGATIVE, OK)),
+                new Wrong("unknown-for", () -> new TimeLimits(OK, POLLING, OK, NEGATIVE)),
                 new Wrong("connect-timeout", () -> new Wire(Duration.ZERO, OK, 1)),
                 new Wrong("read-timeout", () -> new Wire(OK, Duration.ZERO, 1)),
                 new Wrong("may-bounce-for", () -> new Terms(false, NEGATIVE, true, Map.of())),
@@ -101,7 +101,7 @@ class ProviderContractTest {
     void what_nobody_promises_is_the_safe_thing() {
         assertThat(ProviderContract.SILENT.resendWindow()).isZero();
         assertThat(ProviderContract.SILENT.lookup().findsWithoutId()).isFalse();
-        assertThat(ProviderContract.SILENT.patience().maxInFlight()).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.SILENT.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));
         assertThat(ProviderContract.SILENT.terms()).isEqualTo(new Terms(false, Terms.FOR_EVER, false, Map.of()));
     }
 

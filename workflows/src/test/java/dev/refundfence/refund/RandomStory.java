@@ -6,8 +6,8 @@ import static dev.refundfence.refund.NextAction.SEND;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -91,7 +91,7 @@ final class RandomStory {
         return Contracts.USUAL
                 .with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, life, resend))
                 .with(new LookupPromise(pick(WAYS), pick(TIMES), 1 + random.nextInt(3), pick(TIMES), 1))
-                .with(new Patience(pick(TIMES), List.of(Duration.ofMinutes(1)), pick(TIMES), pick(TIMES)));
+                .with(new TimeLimits(pick(TIMES), List.of(Duration.ofMinutes(1)), pick(TIMES), pick(TIMES)));
     }
 
     private <T> T pick(List<T> from) {

@@ -37,12 +37,13 @@ class RefundPolicyPropertyTest {
 
         List<Call> openSends() {
             return facts.calls().stream()
-                    .filter(call -> call.kind() == SEND && call.calledAt() != null && !"not_sent".equals(call.heard()))
+                    .filter(call ->
+                            call.kind() == SEND && call.calledAt() != null && !"not_sent".equals(call.outcome()))
                     .toList();
         }
 
         boolean allRefused() {
-            return openSends().stream().allMatch(call -> "declined".equals(call.heard()));
+            return openSends().stream().allMatch(call -> "declined".equals(call.outcome()));
         }
 
         Instant lastSend() {
@@ -65,7 +66,7 @@ class RefundPolicyPropertyTest {
                 assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
                 // A resend that was allowed before and did not leave is tried again.
                 boolean didNotLeave =
-                        tried.outcome() instanceof NotSent && tried.facts().asked() == SEND;
+                        tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
                 boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
                 assertThat(didNotLeave || notThere).isTrue();
             }
@@ -98,9 +99,9 @@ class RefundPolicyPropertyTest {
             switch (tried.decision()) {
                 case Reschedule next -> {
                     assertThat(next.after().isNegative()).isFalse();
-                    assertThat(next.why().words()).isNotEmpty();
+                    assertThat(next.why().text()).isNotEmpty();
                 }
-                case Review review -> assertThat(review.why().words()).isNotEmpty();
+                case Review review -> assertThat(review.why().text()).isNotEmpty();
                 case Complete complete ->
                     assertThat(complete.providerRefundId()).isEqualTo("re_1");
                 case Fail refusal -> assertThat(refusal.code()).isNotEmpty();
@@ -122,7 +123,7 @@ class RefundPolicyPropertyTest {
         ProviderContract.LookupPromise promise = tried.contract().lookup();
         Instant visible = tried.lastSend().plus(promise.visibilityDelay());
         List<Instant> counted = tried.facts().calls().stream()
-                .filter(call -> call.kind() == RECONCILE && "not_found".equals(call.heard()))
+                .filter(call -> call.kind() == RECONCILE && "not_found".equals(call.outcome()))
                 .map(Call::calledAt)
                 .filter(visible::isBefore)
                 .toList();
@@ -140,12 +141,12 @@ class RefundPolicyPropertyTest {
                 || resend == Resend.REPLAYS_EVERY_ANSWER
                 || tried.now()
                         .isAfter(tried.lastSend()
-                                .plus(tried.contract().patience().maxInFlight()));
+                                .plus(tried.contract().timeLimits().maxInFlight()));
     }
 
     private static boolean refusalStays(Case tried) {
         List<Call> open = tried.openSends();
-        boolean refused = open.stream().anyMatch(call -> "declined".equals(call.heard()));
+        boolean refused = open.stream().anyMatch(call -> "declined".equals(call.outcome()));
         return refused && (tried.allRefused() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_ANSWER);
     }
 

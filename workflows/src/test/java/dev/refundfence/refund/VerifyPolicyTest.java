@@ -9,14 +9,14 @@ import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.VerifyDecision.Bounced;
 import dev.refundfence.refund.VerifyDecision.Confirmed;
 import dev.refundfence.refund.VerifyDecision.GivenUp;
 import dev.refundfence.refund.VerifyDecision.PaidTwice;
 import dev.refundfence.refund.VerifyDecision.Refuted;
+import dev.refundfence.refund.VerifyDecision.Returned;
 import dev.refundfence.refund.VerifyDecision.Unconfirmed;
 import dev.refundfence.refund.VerifyPolicy.Closed;
-import dev.refundfence.refund.VerifyPolicy.Told;
+import dev.refundfence.refund.VerifyPolicy.Evidence;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,13 +32,13 @@ class VerifyPolicyTest {
 
     @Test
     void a_success_whose_look_up_says_that_it_failed_has_bounced() {
-        assertThat(decide(RefundState.SUCCEEDED, BOUNCE)).isEqualTo(new Bounced("account_closed"));
+        assertThat(decide(RefundState.SUCCEEDED, BOUNCE)).isEqualTo(new Returned("account_closed"));
     }
 
     @Test
     void a_bounce_that_was_proven_elsewhere_needs_no_second_word() {
         assertThat(decide(RefundState.SUCCEEDED, new Unknown("timeout"), BOUNCE))
-                .isEqualTo(new Bounced("account_closed"));
+                .isEqualTo(new Returned("account_closed"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class VerifyPolicyTest {
     @MethodSource
     void a_success_under_another_id_is_money_that_moved_twice(ProviderOutcome heard) {
         Closed booked = new Closed(RefundState.SUCCEEDED, "re_1", 1, TOLD_AT, List.of("re_1", "re_2"));
-        assertThat(VerifyPolicy.decide(booked, new Told(heard, List.of(), List.of()), Contracts.USUAL, SOON))
+        assertThat(VerifyPolicy.decide(booked, new Evidence(heard, List.of(), List.of()), Contracts.USUAL, SOON))
                 .isEqualTo(new PaidTwice());
     }
 
@@ -120,7 +120,7 @@ class VerifyPolicyTest {
 
     private static VerifyDecision failedSince(ProviderOutcome hint, ProviderContract contract) {
         Closed failed = new Closed(RefundState.FAILED, null, 1, TOLD_AT, List.of());
-        return VerifyPolicy.decide(failed, new Told(BOUNCE, List.of(), List.of(hint)), contract, SOON);
+        return VerifyPolicy.decide(failed, new Evidence(BOUNCE, List.of(), List.of(hint)), contract, SOON);
     }
 
     @Test
@@ -139,26 +139,26 @@ class VerifyPolicyTest {
     @Test
     void the_budget_of_evidence_that_is_weighed_by_now_does_not_end() {
         Closed nothingLeft = new Closed(RefundState.SUCCEEDED, "re_1", 1, null, List.of("re_1"));
-        Told told = new Told(new NotFound("by_key"), List.of(), List.of());
+        Evidence told = new Evidence(new NotFound("by_key"), List.of(), List.of());
         assertThat(VerifyPolicy.decide(nothingLeft, told, Contracts.USUAL, TOLD_AT.plusSeconds(1_000_000)))
                 .isInstanceOf(Unconfirmed.class);
     }
 
     private static VerifyDecision decide(RefundState closedAs, ProviderOutcome heard, ProviderOutcome... proofs) {
         Closed closed = new Closed(closedAs, closedAs == RefundState.SUCCEEDED ? "re_1" : null, 1, TOLD_AT, List.of());
-        return VerifyPolicy.decide(closed, new Told(heard, List.of(proofs), List.of()), Contracts.USUAL, SOON);
+        return VerifyPolicy.decide(closed, new Evidence(heard, List.of(proofs), List.of()), Contracts.USUAL, SOON);
     }
 
     private static VerifyDecision unconfirmed(int lookUps, Instant now) {
         Closed closed = new Closed(RefundState.SUCCEEDED, "re_1", lookUps, TOLD_AT, List.of("re_1"));
         return VerifyPolicy.decide(
-                closed, new Told(new Unknown("timeout"), List.of(), List.of()), Contracts.USUAL, now);
+                closed, new Evidence(new Unknown("timeout"), List.of(), List.of()), Contracts.USUAL, now);
     }
 
     @Test
     void a_look_up_for_a_change_does_not_take_off_a_reported_failure() {
         var booked = new VerifyPolicy.Closed(RefundState.SUCCEEDED, "re_1", 1, null, List.of("re_1"));
-        var told = new VerifyPolicy.Told(
+        var told = new VerifyPolicy.Evidence(
                 new ProviderOutcome.Succeeded("re_1"),
                 List.of(),
                 List.of(ProviderEvent.CHANGED, new ProviderOutcome.Failed("re_1", "closed")));

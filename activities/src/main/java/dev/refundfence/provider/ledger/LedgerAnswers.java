@@ -4,9 +4,9 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.HttpResult.NotDeparted;
 import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.ProviderWords;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -62,11 +62,11 @@ final class LedgerAnswers {
         this.asked = asked;
     }
 
-    static ProviderReply toSend(CallOrder order, HttpResult answer) {
+    static ProviderResult toSend(CallOrder order, HttpResult answer) {
         return new LedgerAnswers(order, NextAction.SEND).read(answer);
     }
 
-    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
+    static ProviderResult toLookUp(CallOrder order, HttpResult answer) {
         return new LedgerAnswers(order, NextAction.RECONCILE).read(answer);
     }
 
@@ -75,13 +75,13 @@ final class LedgerAnswers {
         return new LedgerAnswers(order, NextAction.RECONCILE).ofEntry(event);
     }
 
-    private ProviderReply read(HttpResult answer) {
+    private ProviderResult read(HttpResult answer) {
         return switch (answer) {
-            case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
-            case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);
+            case NotDeparted none -> new ProviderResult(new NotSent(none.why()), null);
+            case Unanswered silence -> new ProviderResult(new Unknown(silence.why()), null);
             case Answered heard -> {
                 LedgerBody body = LedgerBody.of(heard.body());
-                yield new ProviderReply(outcome(heard, body), body.heard(heard.status()));
+                yield new ProviderResult(outcome(heard, body), body.heard(heard.status()));
             }
         };
     }
@@ -136,7 +136,7 @@ final class LedgerAnswers {
             default ->
                 REFUSED_ENTRIES.contains(entry.status())
                         ? ofRefusedEntry(entry)
-                        : new Unknown("unknown_status_" + ProviderWords.cut(entry.status()));
+                        : new Unknown("unknown_status_" + Bounded.code(entry.status()));
         };
     }
 

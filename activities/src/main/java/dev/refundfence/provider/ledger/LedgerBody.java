@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import java.io.IOException;
 import java.util.List;
@@ -71,7 +71,7 @@ final class LedgerBody {
 
     /** The code of a problem; empty if there is none. */
     String code() {
-        return ProviderWords.cut(word("code"));
+        return Bounded.code(word("code"));
     }
 
     /** The entry, if every field of one is there and has the right type; else null. */
@@ -108,18 +108,18 @@ final class LedgerBody {
         return Optional.of(word("next_cursor")).filter(Predicate.not(String::isEmpty));
     }
 
-    Heard heard(int httpStatus) {
+    Reply heard(int httpStatus) {
         return heardAs("http_" + httpStatus);
     }
 
-    Heard heardEvent() {
+    Reply heardEvent() {
         return heardAs("unreadable_event");
     }
 
-    private Heard heardAs(String without) {
+    private Reply heardAs(String without) {
         String status = word("status").isEmpty() ? without : word("status");
-        return new Heard(
-                ProviderWords.cut(status), refunded(), payload(), word("tx_id").isEmpty() ? null : word("tx_id"), null);
+        return new Reply(
+                Bounded.code(status), refunded(), payload(), word("tx_id").isEmpty() ? null : word("tx_id"), null);
     }
 
     private @Nullable Money refunded() {
@@ -129,9 +129,9 @@ final class LedgerBody {
 
     private String payload() {
         if (!(json instanceof ObjectNode object)) {
-            return ProviderWords.excerpt(text);
+            return Bounded.excerpt(text);
         }
-        return ProviderWords.excerpt(object.deepCopy().retain(KEPT).toString());
+        return Bounded.excerpt(object.deepCopy().retain(KEPT).toString());
     }
 
     private boolean hasText(String... fields) {

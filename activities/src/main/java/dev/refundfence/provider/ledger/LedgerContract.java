@@ -4,9 +4,9 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
 import dev.refundfence.refund.ProviderKey;
@@ -65,7 +65,7 @@ public final class LedgerContract {
     static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
-            .with(new Patience(MAX_IN_FLIGHT, POLLING, A_DAY, A_DAY))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, A_DAY, A_DAY))
             .with(new Wire(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
             .with(TERMS);
 

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.provider.ProviderWords;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Money;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -46,7 +46,7 @@ record LedgerEntry(
 
     private static void compare(StringJoiner differences, String field, Object told, Object ordered) {
         if (!Objects.equals(told, ordered)) {
-            differences.add(field + " " + ProviderWords.cut(told.toString()));
+            differences.add(field + " " + Bounded.code(told.toString()));
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.provider.ledger;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
@@ -76,7 +76,7 @@ public final class LedgerGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderReply send(CallOrder order) {
+    public ProviderResult send(CallOrder order) {
         String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
         byte[] body = request.getBytes(StandardCharsets.UTF_8);
         URI refunds = settings.at("refunds");
@@ -88,7 +88,7 @@ public final class LedgerGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderReply lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder order, Way way) {
         return switch (way) {
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->

@@ -4,9 +4,9 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ListedRefund;
 import dev.refundfence.provider.Listing;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -32,10 +32,10 @@ final class LedgerListing {
     }
 
     /** At most so many requests. */
-    ProviderReply read(int requests) {
+    ProviderResult read(int requests) {
         List<ListedRefund> seen = new ArrayList<>();
         Optional<String> cursor = Optional.empty();
-        Heard heard = null;
+        Reply heard = null;
         for (int request = 0; request < requests; request++) {
             HttpResult answer = page.apply(cursor);
             if (!(answer instanceof Answered told) || told.status() != 200) {
@@ -45,25 +45,25 @@ final class LedgerListing {
             heard = body.heard(told.status());
             List<LedgerBody> items = body.items();
             if (items == null) {
-                return new ProviderReply(new Unknown("unreadable_answer"), heard);
+                return new ProviderResult(new Unknown("unreadable_answer"), heard);
             }
             for (LedgerBody item : items) {
                 LedgerEntry entry = item.entry();
                 if (entry == null || !Money.isCurrency(entry.currency())) {
-                    return new ProviderReply(new Unknown("unreadable_answer"), heard);
+                    return new ProviderResult(new Unknown("unreadable_answer"), heard);
                 }
                 seen.add(listed(item, entry));
             }
             Optional<ProviderOutcome> ours = Listing.ours(order, seen);
             if (ours.isPresent()) {
-                return new ProviderReply(ours.get(), evidence(items, heard));
+                return new ProviderResult(ours.get(), evidence(items, heard));
             }
             cursor = body.nextCursor();
             if (cursor.isEmpty()) {
-                return new ProviderReply(Listing.whole(order, seen), heard);
+                return new ProviderResult(Listing.whole(order, seen), heard);
             }
         }
-        return new ProviderReply(Listing.TOO_LONG, heard);
+        return new ProviderResult(Listing.TOO_LONG, heard);
     }
 
     private ListedRefund listed(LedgerBody item, LedgerEntry entry) {
@@ -71,7 +71,7 @@ final class LedgerListing {
     }
 
     // The other entries of the page are other refunds' evidence, and none of ours.
-    private Heard evidence(List<LedgerBody> items, Heard page) {
+    private Reply evidence(List<LedgerBody> items, Reply page) {
         return items.stream()
                 .filter(item -> isOurs(item.entry()))
                 .findFirst()

@@ -79,8 +79,7 @@ public final class LedgerWebhooks implements WebhookReader {
         LedgerEntry entry = body.entry();
         return new Authentic(
                 entry == null
-                        ? new ProviderEvent(
-                                id, About.NOBODY, order -> new Unknown("unreadable_event"), body.heardEvent())
+                        ? new ProviderEvent(id, About.NONE, order -> new Unknown("unreadable_event"), body.heardEvent())
                         : new ProviderEvent(
                                 id,
                                 new About(entry.txId(), null),

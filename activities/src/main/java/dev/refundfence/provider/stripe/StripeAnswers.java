@@ -4,9 +4,9 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.HttpResult.NotDeparted;
 import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.ProviderWords;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -49,11 +49,11 @@ final class StripeAnswers {
         this.asked = asked;
     }
 
-    static ProviderReply toSend(CallOrder order, HttpResult answer) {
+    static ProviderResult toSend(CallOrder order, HttpResult answer) {
         return new StripeAnswers(order, NextAction.SEND).read(answer);
     }
 
-    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
+    static ProviderResult toLookUp(CallOrder order, HttpResult answer) {
         return new StripeAnswers(order, NextAction.RECONCILE).read(answer);
     }
 
@@ -62,13 +62,13 @@ final class StripeAnswers {
         return new StripeAnswers(order, NextAction.RECONCILE).ofEntry(refund);
     }
 
-    private ProviderReply read(HttpResult answer) {
+    private ProviderResult read(HttpResult answer) {
         return switch (answer) {
-            case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
-            case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);
+            case NotDeparted none -> new ProviderResult(new NotSent(none.why()), null);
+            case Unanswered silence -> new ProviderResult(new Unknown(silence.why()), null);
             case Answered heard -> {
                 StripeBody body = StripeBody.of(heard.body());
-                yield new ProviderReply(outcome(heard, body), body.heard("http_" + heard.status()));
+                yield new ProviderResult(outcome(heard, body), body.heard("http_" + heard.status()));
             }
         };
     }
@@ -109,22 +109,22 @@ final class StripeAnswers {
         if (!difference.isEmpty()) {
             return new Mismatch(
                     difference + " (" + refund.id() + (refund.amount() == null ? "" : ", " + refund.amount()) + ", "
-                            + ProviderWords.cut(refund.status()) + ")");
+                            + Bounded.code(refund.status()) + ")");
         }
         return switch (refund.status()) {
             case "succeeded" -> new Succeeded(refund.id());
             // The customer is asked where to send the money; nothing moved yet.
             case "pending", "requires_action" -> new Pending(refund.id(), reason(refund));
             case "failed", "canceled" -> new Failed(refund.id(), reason(refund));
-            default -> new Unknown("unknown_status_" + ProviderWords.cut(refund.status()));
+            default -> new Unknown("unknown_status_" + Bounded.code(refund.status()));
         };
     }
 
     private static String reason(StripeEntry refund) {
-        return ProviderWords.cut(refund.reason().isEmpty() ? refund.status() : refund.reason());
+        return Bounded.code(refund.reason().isEmpty() ? refund.status() : refund.reason());
     }
 
     private static Unknown unexplained(Answered heard, String code) {
-        return new Unknown("http_" + heard.status() + (code.isEmpty() ? "" : "_" + ProviderWords.cut(code)));
+        return new Unknown("http_" + heard.status() + (code.isEmpty() ? "" : "_" + Bounded.code(code)));
     }
 }

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.provider.ProviderWords;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.CallResult.Reply;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -144,12 +144,12 @@ final class StripeBody {
         return json.path("has_more").isBoolean() && !json.path("has_more").booleanValue();
     }
 
-    Heard heard(String withoutStatus) {
+    Reply heard(String withoutStatus) {
         StripeEntry refund = entry();
         String status = refund == null || refund.status().isEmpty() ? withoutStatus : refund.status();
         return refund == null
-                ? new Heard(status, null, payload())
-                : new Heard(ProviderWords.cut(status), refund.amount(), payload(), refund.id(), bankReference());
+                ? new Reply(status, null, payload())
+                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference());
     }
 
     private @Nullable String bankReference() {
@@ -159,16 +159,16 @@ final class StripeBody {
 
     private String payload() {
         if (!(json instanceof ObjectNode object)) {
-            return ProviderWords.excerpt(text);
+            return Bounded.excerpt(text);
         }
         ObjectNode kept = object.deepCopy();
         if (kept.path("error") instanceof ObjectNode error) {
-            return ProviderWords.excerpt(error.retain(KEPT_OF_ERROR).toString());
+            return Bounded.excerpt(error.retain(KEPT_OF_ERROR).toString());
         }
         kept.retain(KEPT);
         if (kept.path("metadata") instanceof ObjectNode metadata) {
             metadata.retain(KEPT_OF_METADATA);
         }
-        return ProviderWords.excerpt(kept.toString());
+        return Bounded.excerpt(kept.toString());
     }
 }

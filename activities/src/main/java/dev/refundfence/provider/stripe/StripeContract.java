@@ -4,9 +4,9 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Patience;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Terms;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
 import dev.refundfence.refund.ProviderKey;
@@ -50,7 +50,7 @@ public final class StripeContract {
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
-            .with(new Patience(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
             .with(WIRE)
             .with(TERMS);
 

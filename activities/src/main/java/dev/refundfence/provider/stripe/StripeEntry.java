@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.ProviderWords;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Money;
 import java.time.Instant;
 import java.util.Locale;
@@ -58,7 +58,7 @@ record StripeEntry(
 
     private static void compare(StringJoiner differences, String field, Object told, Object ordered) {
         if (!Objects.equals(told, ordered)) {
-            differences.add(field + " " + ProviderWords.cut(told.toString()));
+            differences.add(field + " " + Bounded.code(told.toString()));
         }
     }
 }

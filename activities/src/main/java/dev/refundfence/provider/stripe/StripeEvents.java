@@ -59,7 +59,7 @@ final class StripeEvents {
     }
 
     private static WebhookMessage unreadable(String id, StripeBody event, String why) {
-        return new Authentic(new ProviderEvent(id, About.NOBODY, order -> new Unknown(why), event.heard(why)));
+        return new Authentic(new ProviderEvent(id, About.NONE, order -> new Unknown(why), event.heard(why)));
     }
 
     private static boolean isId(String text) {

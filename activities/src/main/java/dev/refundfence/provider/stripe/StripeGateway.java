@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -58,7 +58,7 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderReply send(CallOrder order) {
+    public ProviderResult send(CallOrder order) {
         String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
         return StripeAnswers.toSend(
                 order,
@@ -69,14 +69,14 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderReply lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder order, Way way) {
         return switch (way) {
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
                 // An operator may have typed it.
                 yield StripeBody.ID.matcher(id).matches()
                         ? StripeAnswers.toLookUp(order, wire.get(REFUNDS + "/" + id))
-                        : new ProviderReply(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
+                        : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // It keeps our key as metadata, and refunds cannot be asked for by that: the payment's list shows it.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {

@@ -4,9 +4,9 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.ListedRefund;
 import dev.refundfence.provider.Listing;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -34,9 +34,9 @@ final class StripeListing {
     }
 
     /** At most so many requests. */
-    ProviderReply read(int requests) {
+    ProviderResult read(int requests) {
         List<ListedRefund> seen = new ArrayList<>();
-        Heard heard = null;
+        Reply heard = null;
         for (int request = 0; request < requests; request++) {
             Optional<String> last = seen.isEmpty()
                     ? Optional.empty()
@@ -49,21 +49,21 @@ final class StripeListing {
             heard = body.heard(LISTED);
             List<StripeBody> items = body.items();
             if (items == null || !addAll(items, seen)) {
-                return new ProviderReply(new Unknown("unreadable_answer"), heard);
+                return new ProviderResult(new Unknown("unreadable_answer"), heard);
             }
             Optional<ProviderOutcome> ours = Listing.ours(order, seen);
             if (ours.isPresent()) {
-                return new ProviderReply(ours.get(), evidence(items, heard));
+                return new ProviderResult(ours.get(), evidence(items, heard));
             }
             if (body.isLastPage()) {
-                return new ProviderReply(Listing.whole(order, seen), heard);
+                return new ProviderResult(Listing.whole(order, seen), heard);
             }
             if (items.isEmpty()) {
                 // More is said to follow, and there is nothing after which to ask for it.
-                return new ProviderReply(new Unknown("unreadable_answer"), heard);
+                return new ProviderResult(new Unknown("unreadable_answer"), heard);
             }
         }
-        return new ProviderReply(Listing.TOO_LONG, heard);
+        return new ProviderResult(Listing.TOO_LONG, heard);
     }
 
     /** False if one of them cannot be read: it may be ours. */
@@ -81,7 +81,7 @@ final class StripeListing {
     }
 
     // The other refunds of the page are evidence of their own, and none of ours.
-    private Heard evidence(List<StripeBody> items, Heard wholePage) {
+    private Reply evidence(List<StripeBody> items, Reply wholePage) {
         return items.stream()
                 .filter(item -> isOurs(item.entry()))
                 .findFirst()

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.ProviderWords;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ReviewReason;
@@ -46,7 +46,7 @@ final class StripeRefusals {
     /** Stripe's own code of an error; empty if it gives none. */
     static String ownCode(StripeBody body) {
         String code = body.word("error", "code");
-        return ProviderWords.cut(code.isEmpty() ? body.word("error", "message_code") : code)
+        return Bounded.code(code.isEmpty() ? body.word("error", "message_code") : code)
                 .replaceAll("[^\\w.-]", "_");
     }
 

@@ -1,6 +1,6 @@
 package dev.refundfence.store.evidence;
 
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome what it says
  * @param heard its words
  */
-public record NewObservation(Source source, About about, ProviderOutcome outcome, Heard heard) {
+public record NewObservation(Source source, About about, ProviderOutcome outcome, Reply heard) {
 
     /**
      * Where a fact came from.

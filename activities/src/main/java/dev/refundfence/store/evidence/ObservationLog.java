@@ -3,9 +3,9 @@ package dev.refundfence.store.evidence;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
-import dev.refundfence.store.database.Bounded;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -29,7 +29,7 @@ public final class ObservationLog {
     /** Stores a fact and answers its id. A fact that was stored before is a duplicate key, MySQL's error 1062. */
     public static long append(DSLContext sql, NewObservation what) {
         NewObservation.Source source = what.source();
-        Heard heard = what.heard();
+        Reply heard = what.heard();
         Money amount = heard.amount();
         return PlainSql.insert(
                 sql,

@@ -1,5 +1,6 @@
 package dev.refundfence.store.evidence;
 
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -10,7 +11,6 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.store.database.Bounded;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -44,21 +44,21 @@ public final class EvidenceInbox {
      * @param account the merchant account that it tells about
      * @param isProof whether, by its contract, its word alone is proof; else it is a hint, to be looked up
      */
-    public record Teller(String provider, String account, boolean isProof) {}
+    public record EvidenceSource(String provider, String account, boolean isProof) {}
 
     /** Stores it and lets it take effect. May be called again with the same event, also after a {@link CommitUnknownException}. */
-    public InboxAnswer store(Teller teller, ProviderEvent event) {
+    public InboxAnswer store(EvidenceSource teller, ProviderEvent event) {
         return store(new Told(teller, "event", dedupKey(teller, event.id()), event));
     }
 
     /** Stores a line of a settlement file, as a hint. {@code fileHash}: SHA-256 of the whole file, in hexadecimal digits. */
-    public InboxAnswer store(Teller teller, String fileHash, SettlementLine line) {
-        Teller hinting = new Teller(teller.provider(), teller.account(), false);
+    public InboxAnswer store(EvidenceSource teller, String fileHash, SettlementLine line) {
+        EvidenceSource hinting = new EvidenceSource(teller.provider(), teller.account(), false);
         return store(new Told(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event()));
     }
 
     /** Stores it, and marks its payment as disputed or takes the mark off. May be repeated. Returns whether a payment changed. */
-    public boolean store(Teller teller, Dispute dispute) {
+    public boolean store(EvidenceSource teller, Dispute dispute) {
         boolean changed = false;
         for (String payment : dispute.providerPaymentIds()) {
             changed |=
@@ -68,7 +68,7 @@ public final class EvidenceInbox {
     }
 
     /** What was told, and by which door it came. */
-    private record Told(Teller teller, String kind, String dedupKey, ProviderEvent event) {}
+    private record Told(EvidenceSource teller, String kind, String dedupKey, ProviderEvent event) {}
 
     private InboxAnswer store(Told told) {
         try {
@@ -84,7 +84,7 @@ public final class EvidenceInbox {
     }
 
     /** Without a lock: neither our key nor, once it is there, the provider's id of a refund ever changes. */
-    private static @Nullable Long find(DSLContext sql, Teller teller, ProviderEvent.About about) {
+    private static @Nullable Long find(DSLContext sql, EvidenceSource teller, ProviderEvent.About about) {
         Long byKey = about.providerKey() == null
                 ? null
                 : find(sql, teller, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
@@ -93,7 +93,7 @@ public final class EvidenceInbox {
                 : find(sql, teller, REFUND_JOBS.PROVIDER_REFUND_ID.eq(about.providerRefundId()));
     }
 
-    private static @Nullable Long find(DSLContext sql, Teller teller, Condition named) {
+    private static @Nullable Long find(DSLContext sql, EvidenceSource teller, Condition named) {
         return sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.PROVIDER.eq(teller.provider()))
@@ -124,7 +124,7 @@ public final class EvidenceInbox {
     private record Reading(@Nullable Long jobId, @Nullable String providerKey, ProviderOutcome outcome) {}
 
     private static long append(DSLContext sql, Told told, Reading reading) {
-        Teller teller = told.teller();
+        EvidenceSource teller = told.teller();
         boolean verified = teller.isProof() && reading.jobId() != null;
         Transactions.tellOnceCommitted(sql, new MetricEvent.Observed(told.kind(), reading.jobId() != null));
         return ObservationLog.append(
@@ -138,10 +138,10 @@ public final class EvidenceInbox {
                                 reading.providerKey(),
                                 told.event().about().providerRefundId()),
                         reading.outcome(),
-                        told.event().heard()));
+                        told.event().reply()));
     }
 
-    private static String dedupKey(Teller teller, String id) {
+    private static String dedupKey(EvidenceSource teller, String id) {
         return "event/" + teller.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
     }
 }

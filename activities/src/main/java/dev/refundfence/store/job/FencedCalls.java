@@ -203,15 +203,15 @@ public final class FencedCalls {
                 retryAfter,
                 receipt.fence().claimId().toString());
         boolean late = !receipt.fence().equals(refund.holder());
-        if (receipt.heard() != null) {
-            observe(refund, receipt, receipt.heard(), late);
+        if (receipt.reply() != null) {
+            observe(refund, receipt, receipt.reply(), late);
         }
         return late ? Stored.LATE : Stored.IN_TIME;
     }
 
     /** Keeps the receipt of a lost refund as an orphan, which is matched if its caller asks again. May be repeated. */
     public void storeOrphan(CallOrder order, CallResult receipt) {
-        CallResult.Heard heard = receipt.heard();
+        CallResult.Reply heard = receipt.reply();
         if (heard == null) {
             return;
         }
@@ -231,7 +231,7 @@ public final class FencedCalls {
                 provider, account, kind, kind + "/" + receipt.fence().claimId(), proof);
     }
 
-    private static void observe(LockedRefund refund, CallResult receipt, CallResult.Heard heard, boolean late) {
+    private static void observe(LockedRefund refund, CallResult receipt, CallResult.Reply heard, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = receipt.fence().attempt().number();
         // The answer to our own request, over our own connection, is a proof.

@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Decision;
@@ -18,7 +19,6 @@ import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.VerifyPolicy;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.Bounded;
 import dev.refundfence.store.database.CommitUnknownException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.DuplicateKeyException;
@@ -156,7 +156,7 @@ public final class FencedWrites {
                                 .toList(),
                         outcomes(history.observations(), true),
                         contract));
-        var told = new VerifyPolicy.Told(history.lastOutcome(), outcomes(unread, true), outcomes(unread, false));
+        var told = new VerifyPolicy.Evidence(history.lastOutcome(), outcomes(unread, true), outcomes(unread, false));
         return VerifyPolicy.decide(closed, told, contract, history.now());
     }
 
@@ -173,7 +173,7 @@ public final class FencedWrites {
         RefundHistory.Claim claim = history.claims().getLast();
         boolean causedByEvidence =
                 history.unread().values().stream().anyMatch(claim.call().claimedAt()::isAfter);
-        Duration interval = causedByEvidence ? contract.patience().polling().getFirst() : Duration.ZERO;
+        Duration interval = causedByEvidence ? contract.timeLimits().polling().getFirst() : Duration.ZERO;
         return nextCall(refund, interval);
     }
 
@@ -197,7 +197,7 @@ public final class FencedWrites {
                 row.setNextAction(next.word());
                 row.setNextRunAt(nextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 explain(row, why);
-                Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.words());
+                Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
                 row.setFailureCode(Bounded.text(code, FAILURE_CODE_LENGTH));
@@ -206,7 +206,7 @@ public final class FencedWrites {
             case Decision.Review(ReviewReason reason, Decision.Why why) -> {
                 row.setReviewReason(reason.word());
                 explain(row, why);
-                Transitions.apply(refund, Cause.REVIEW, worker, reason.word() + ": " + why.words());
+                Transitions.apply(refund, Cause.REVIEW, worker, reason.word() + ": " + why.text());
             }
         }
         return OperatorText.decision(decision);
@@ -214,7 +214,7 @@ public final class FencedWrites {
 
     private String apply(LockedRefund refund, VerifyDecision end) {
         RefundHistory history = refund.history();
-        if (end instanceof VerifyDecision.Bounced(String code)) {
+        if (end instanceof VerifyDecision.Returned(String code)) {
             refund.row.setFailureCode(Bounded.text(code, FAILURE_CODE_LENGTH));
             Transitions.apply(refund, Cause.RETURNED, worker, code);
         } else if (end instanceof VerifyDecision.Unconfirmed(Duration after)) {
@@ -239,7 +239,7 @@ public final class FencedWrites {
     }
 
     private static void explain(RefundJobsRecord row, Decision.Why why) {
-        row.setPendingReason(Bounded.text(why.words(), PENDING_REASON_LENGTH));
+        row.setPendingReason(Bounded.text(why.text(), PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());
         }
@@ -249,7 +249,8 @@ public final class FencedWrites {
     private static void log(long jobId, VerifyDecision end) {
         String what = "job " + jobId + ": " + OperatorText.decision(end);
         switch (end) {
-            case VerifyDecision.Bounced b -> LOG.warn("refund_returned: {}; the payment's balance is open again", what);
+            case VerifyDecision.Returned b ->
+                LOG.warn("refund_returned: {}; the payment's balance is open again", what);
             case VerifyDecision.Confirmed c -> LOG.error("succeeded_after_failed: {} with confirm_succeeded", what);
             case VerifyDecision.PaidTwice p -> LOG.error("paid_twice: {}", what);
             case VerifyDecision.GivenUp g -> LOG.error("late_evidence_unconfirmed: {}", what);

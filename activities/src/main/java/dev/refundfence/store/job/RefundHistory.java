@@ -178,7 +178,7 @@ public record RefundHistory(
         return observations.stream()
                 .filter(heard -> Objects.equals(heard.attempt(), call.attempt().number()))
                 .map(Observation::outcome)
-                .filter(outcome -> outcome.word().equals(call.heard()))
+                .filter(outcome -> outcome.word().equals(call.outcome()))
                 .findFirst()
                 .orElse(new ProviderOutcome.Unknown(why));
     }

@@ -1,11 +1,11 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.Bounded;
 import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;

@@ -48,7 +48,7 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
         Duration untilArrived = DatabaseClock.between(
                 history.now(),
                 facts.lastSendBegunAt()
-                        .map(begun -> begun.plus(contract.patience().maxInFlight()))
+                        .map(begun -> begun.plus(contract.timeLimits().maxInFlight()))
                         .orElse(null));
         if (untilArrived.isPositive()) {
             return new TooEarly(untilArrived);

@@ -94,7 +94,7 @@ final class ResolutionWrite {
                                 true),
                         NewObservation.About.job(job.getId(), null, job.getProviderKey()),
                         outcome(proposal),
-                        new CallResult.Heard(proposal.resolution().word(), amount, payload(proposal))));
+                        new CallResult.Reply(proposal.resolution().word(), amount, payload(proposal))));
     }
 
     private static ProviderOutcome outcome(Proposal proposal) {

@@ -10,7 +10,7 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.HttpResult.NotDeparted;
 import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -218,17 +218,17 @@ class LedgerAnswersTest {
 
     @Test
     void what_was_not_heard_is_no_receipt() {
-        ProviderReply refused = LedgerAnswers.toSend(order(null), new NotDeparted("connect_refused"));
-        ProviderReply silent = LedgerAnswers.toSend(order(null), new Unanswered("read_timeout"));
+        ProviderResult refused = LedgerAnswers.toSend(order(null), new NotDeparted("connect_refused"));
+        ProviderResult silent = LedgerAnswers.toSend(order(null), new Unanswered("read_timeout"));
 
-        assertThat(refused).isEqualTo(new ProviderReply(new NotSent("connect_refused"), null));
-        assertThat(silent).isEqualTo(new ProviderReply(new Unknown("read_timeout"), null));
+        assertThat(refused).isEqualTo(new ProviderResult(new NotSent("connect_refused"), null));
+        assertThat(silent).isEqualTo(new ProviderResult(new Unknown("read_timeout"), null));
     }
 
     @Test
     void a_receipt_keeps_the_words_the_amount_and_no_balance() {
         var heard = LedgerAnswers.toSend(order(null), answered(200, entry("OK", 1500)))
-                .heard();
+                .reply();
 
         assertThat(heard).isNotNull();
         assertThat(heard.statusWord()).isEqualTo("OK");
@@ -239,7 +239,7 @@ class LedgerAnswersTest {
     @Test
     void a_receipt_of_whatever_was_said_is_bounded() {
         var heard = LedgerAnswers.toSend(order(null), answered(502, "x".repeat(50_000)))
-                .heard();
+                .reply();
 
         assertThat(heard).isNotNull();
         assertThat(heard.statusWord()).isEqualTo("http_502");
@@ -250,12 +250,12 @@ class LedgerAnswersTest {
     @Test
     void a_word_as_long_as_a_page_is_cut_to_what_can_be_stored() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
-        ProviderReply reply = LedgerAnswers.toSend(order(null), answered(200, body));
+        ProviderResult reply = LedgerAnswers.toSend(order(null), answered(200, body));
 
         assertThat(reply.outcome())
                 .isInstanceOfSatisfying(
                         Mismatch.class, mismatch -> assertThat(mismatch.what()).hasSizeLessThan(200));
-        assertThat(reply.heard().statusWord()).hasSize(64);
-        assertThat(reply.heard().amount()).isNull();
+        assertThat(reply.reply().statusWord()).hasSize(64);
+        assertThat(reply.reply().amount()).isNull();
     }
 }

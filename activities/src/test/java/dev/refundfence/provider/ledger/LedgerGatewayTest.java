@@ -127,7 +127,7 @@ class LedgerGatewayTest {
             var reply = gateway(server.address()).send(order(REQUEST));
 
             assertThat(reply.outcome()).isEqualTo(new Unknown("connection_lost"));
-            assertThat(reply.heard()).isNull();
+            assertThat(reply.reply()).isNull();
         }
     }
 

@@ -8,7 +8,7 @@ import static dev.refundfence.provider.ledger.LedgerOrders.order;
 import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.provider.RawServer;
 import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
@@ -32,14 +32,14 @@ class LedgerListingTest {
     private static final int REQUESTS = 3;
     private static final String ANOTHERS = entry("OK", 1500).replace(PROVIDER_KEY.value(), "anothers");
 
-    private record Asked(ProviderReply reply, List<String> requests) {}
+    private record Asked(ProviderResult reply, List<String> requests) {}
 
     @Test
     void the_page_that_shows_ours_ends_the_look_up() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page("x2", ANOTHERS, entry("OK", 1500)), page(null));
 
         assertThat(asked.reply().outcome()).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
-        assertThat(asked.reply().heard().payload())
+        assertThat(asked.reply().reply().payload())
                 .contains(PROVIDER_KEY.value())
                 .doesNotContain("anothers");
         assertThat(asked.requests()).hasSize(2);
@@ -99,7 +99,7 @@ class LedgerListingTest {
                     Duration.ofSeconds(20));
             LookupPromise byList =
                     new LookupPromise(List.of(Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
-            ProviderReply reply = new LedgerGateway(settings, usual -> usual.with(byList))
+            ProviderResult reply = new LedgerGateway(settings, usual -> usual.with(byList))
                     .lookUp(order(REQUEST), Way.LIST_BY_PAYMENT);
             return new Asked(reply, server.requests());
         }

@@ -105,9 +105,9 @@ class LedgerWebhooksTest {
             })
     void authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
         ProviderEvent event = event(text);
-        assertThat(event.about()).isEqualTo(ProviderEvent.About.NOBODY);
+        assertThat(event.about()).isEqualTo(ProviderEvent.About.NONE);
         assertThat(event.meaning().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
-        assertThat(event.heard().statusWord()).isEqualTo("unreadable_event");
+        assertThat(event.reply().statusWord()).isEqualTo("unreadable_event");
     }
 
     @Test

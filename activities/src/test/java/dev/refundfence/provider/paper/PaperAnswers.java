@@ -7,10 +7,10 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Answered;
 import dev.refundfence.provider.HttpResult.NotDeparted;
 import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderReply;
-import dev.refundfence.provider.ProviderWords;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Heard;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -29,25 +29,25 @@ final class PaperAnswers {
 
     private PaperAnswers() {}
 
-    static ProviderReply toSend(CallOrder order, HttpResult answer) {
+    static ProviderResult toSend(CallOrder order, HttpResult answer) {
         return read(order, answer, "refused", new Declined("refused"));
     }
 
-    static ProviderReply toLookUp(CallOrder order, HttpResult answer) {
+    static ProviderResult toLookUp(CallOrder order, HttpResult answer) {
         return read(order, answer, "no such slip", new NotFound("by our reference"));
     }
 
     /** {@code word}: the one answer without a refund that means something to this request, and what. */
-    private static ProviderReply read(CallOrder order, HttpResult answer, String word, ProviderOutcome meaning) {
+    private static ProviderResult read(CallOrder order, HttpResult answer, String word, ProviderOutcome meaning) {
         return switch (answer) {
-            case NotDeparted none -> new ProviderReply(new NotSent(none.why()), null);
-            case Unanswered silence -> new ProviderReply(new Unknown(silence.why()), null);
+            case NotDeparted none -> new ProviderResult(new NotSent(none.why()), null);
+            case Unanswered silence -> new ProviderResult(new Unknown(silence.why()), null);
             case Answered heard -> {
                 JsonNode slip = parse(heard.body());
                 ProviderOutcome outcome =
                         slip.path("error").asText().equals(word) ? meaning : outcome(order, heard, slip);
-                yield new ProviderReply(
-                        outcome, new Heard("http_" + heard.status(), null, slip.path("state") + " " + slip.path("no")));
+                yield new ProviderResult(
+                        outcome, new Reply("http_" + heard.status(), null, slip.path("state") + " " + slip.path("no")));
             }
         };
     }
@@ -80,7 +80,7 @@ final class PaperAnswers {
             case "paid" -> new Succeeded(no);
             case "in the tray" -> new Pending(no, "in_the_tray");
             case "torn" -> new Failed(no, "torn");
-            default -> new Unknown("unknown_status_" + ProviderWords.cut(state));
+            default -> new Unknown("unknown_status_" + Bounded.code(state));
         };
     }
 

@@ -6,7 +6,7 @@ import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -149,15 +149,15 @@ class StripeAnswersTest {
 
     @Test
     void what_is_kept_names_the_refund_and_nobody() {
-        ProviderReply done = StripeAnswers.toSend(order(null), new Answered(200, null, refund("succeeded")));
-        ProviderReply refused = StripeAnswers.toSend(
+        ProviderResult done = StripeAnswers.toSend(order(null), new Answered(200, null, refund("succeeded")));
+        ProviderResult refused = StripeAnswers.toSend(
                 order(null), new Answered(400, null, error("invalid_request_error", "charge_disputed", "charge")));
 
-        assertThat(done.heard().amount()).isEqualTo(new Money(1500, "EUR"));
-        assertThat(done.heard().statusWord()).isEqualTo("succeeded");
-        assertThat(done.heard().payload()).contains("re_1", "refund-1").doesNotContain("private");
-        assertThat(refused.heard().statusWord()).isEqualTo("http_400");
-        assertThat(refused.heard().payload())
+        assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));
+        assertThat(done.reply().statusWord()).isEqualTo("succeeded");
+        assertThat(done.reply().payload()).contains("re_1", "refund-1").doesNotContain("private");
+        assertThat(refused.reply().statusWord()).isEqualTo("http_400");
+        assertThat(refused.reply().payload())
                 .contains("charge_disputed", "req_1")
                 .doesNotContain("private");
     }

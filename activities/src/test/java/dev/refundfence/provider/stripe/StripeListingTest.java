@@ -7,7 +7,7 @@ import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
@@ -29,17 +29,17 @@ class StripeListingTest {
     private static final String BY_HAND =
             OURS.replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}").replace("re_1", "re_3");
 
-    private static ProviderReply read(String... pages) {
+    private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
         return new StripeListing(order(null), last -> new Answered(200, null, left.remove())).read(pages.length);
     }
 
     @Test
     void our_key_finds_ours_and_only_ours_is_kept_as_evidence() {
-        ProviderReply found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
+        ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
 
         assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
-        assertThat(found.heard().payload()).contains("re_1").doesNotContain("re_3");
+        assertThat(found.reply().payload()).contains("re_1").doesNotContain("re_3");
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.refundfence.provider.stripe;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderReply;
+import dev.refundfence.provider.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -68,17 +68,17 @@ class StripeMockTest {
     @Test
     void a_refund_is_taken_and_its_answer_understood() {
         CallOrder order = order("pi_1", new Money(1500, "USD"), null);
-        ProviderReply reply = gateway.send(order("pi_1", new Money(1500, "USD"), gateway.render(order)));
+        ProviderResult reply = gateway.send(order("pi_1", new Money(1500, "USD"), gateway.render(order)));
 
         assertThat(reply.outcome()).isInstanceOf(Succeeded.class);
-        assertThat(reply.heard().amount()).isEqualTo(order.amount());
+        assertThat(reply.reply().amount()).isEqualTo(order.amount());
     }
 
     @Test
     void its_lists_and_refunds_are_read_and_are_not_ours() {
         assertThat(gateway.lookUp(StripeOrders.known("re_1"), Way.PROVIDER_ID).outcome())
                 .isInstanceOf(Mismatch.class);
-        assertThat(gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).heard().payload())
+        assertThat(gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).reply().payload())
                 .contains("\"object\":\"list\"");
     }
 }

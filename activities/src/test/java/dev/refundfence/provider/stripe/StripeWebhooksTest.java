@@ -116,7 +116,7 @@ class StripeWebhooksTest {
         ProviderEvent event = event(text);
 
         assertThat(event.id()).isNotEmpty();
-        assertThat(event.about()).isEqualTo(ProviderEvent.About.NOBODY);
+        assertThat(event.about()).isEqualTo(ProviderEvent.About.NONE);
         assertThat(event.meaning().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
     }
 
