@@ -1,6 +1,6 @@
 package dev.refundfence.app;
 
-import static dev.refundfence.app.RefundsProperties.require;
+import static dev.refundfence.app.SettingsRules.require;
 
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.WebhookReader;

@@ -1,8 +1,13 @@
 package dev.refundfence.app;
 
 import dev.refundfence.provider.Providers;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
 import dev.refundfence.store.operations.ServerIdentity;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -10,21 +15,48 @@ import org.springframework.stereotype.Component;
 @Component
 class PeriodicTasks {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
     private static final int SECONDS = 15;
 
-    private final RateLimits budgets;
-    private final ServerWatch server;
+    private final RateLimits rateLimits;
+    private final ServerIdentity server;
+    private final Set<String> providers;
 
-    PeriodicTasks(RateLimits budgets, ServerIdentity server, Providers providers) {
-        this.budgets = budgets;
-        this.server = new ServerWatch(server, providers.names());
+    PeriodicTasks(RateLimits rateLimits, ServerIdentity server, Providers providers) {
+        this.rateLimits = rateLimits;
+        this.server = server;
+        this.providers = Set.copyOf(providers.names());
     }
 
-    // By a rate: what runs with a delay shares one thread, and while a long pass of the sweep starts all refunds of a
-    // Temporal that lost its data, the gates' budgets must come back.
+    // Fixed rate, because all fixed-delay tasks share one thread. After Temporal loses its data,
+    // the rate limits must be restored while a long sweep is restarting the workflows.
     @Scheduled(fixedRate = SECONDS, initialDelay = 0, timeUnit = TimeUnit.SECONDS)
-    void go() {
-        server.look();
-        budgets.hold();
+    void run() {
+        pauseSendsIfServerChanged();
+        rateLimits.hold();
+    }
+
+    /**
+     * Begin-call detects a new database server on its own. A pause makes that visible to operators, and paused time does
+     * not count against a refund's time limit.
+     */
+    private void pauseSendsIfServerChanged() {
+        try {
+            if (server.isNew()) {
+                providers.forEach(this::pause);
+            }
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("the database's identity could not be read, the next round will: {}", e.getMessage());
+        }
+    }
+
+    private void pause(String provider) {
+        if (server.pauseIfNew(provider)) {
+            LOG.error(
+                    "database_changed: the database is on another server, so sends to {} are paused; see the runbook,"
+                            + " then ./refunds resume {} --new-database",
+                    provider,
+                    provider);
+        }
     }
 }

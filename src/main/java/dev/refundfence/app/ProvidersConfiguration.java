@@ -1,7 +1,7 @@
 package dev.refundfence.app;
 
-import dev.refundfence.app.webhook.WebhookEndpoint;
 import dev.refundfence.app.webhook.WebhookEndpoints;
+import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
@@ -27,12 +27,12 @@ class ProvidersConfiguration {
 
     @Bean
     WebhookEndpoints doors(RefundsProperties properties, Providers providers) {
-        Map<String, WebhookEndpoint> doors = new LinkedHashMap<>();
+        Map<String, Endpoint> doors = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 boolean isProof = providers.get(name).contract().terms().webhookIsProof();
                 EvidenceSource teller = new EvidenceSource(name, provider.account(), isProof);
-                doors.put(name, new WebhookEndpoint(teller, adapter(provider).webhooks(provider.webhookSecrets())));
+                doors.put(name, new Endpoint(teller, adapter(provider).webhooks(provider.webhookSecrets())));
             }
         });
         return new WebhookEndpoints(doors);

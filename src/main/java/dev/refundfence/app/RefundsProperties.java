@@ -1,14 +1,10 @@
 package dev.refundfence.app;
 
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.WebhookSecret;
-import dev.refundfence.workflow.contract.CallLimits;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -247,7 +243,7 @@ public record RefundsProperties(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
         /** A variable of the environment that is set and empty says no more than one that is not set. */
-        private boolean isSet() {
+        boolean isSet() {
             return !url.isBlank() || !secret.isBlank();
         }
 
@@ -263,97 +259,8 @@ public record RefundsProperties(
         }
     }
 
-    /** What is wrong with this configuration, each line with the key and the fix; empty if nothing is. */
+    /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */
     public List<String> faults() {
-        List<String> faults = new ArrayList<>();
-        check(faults, db);
-        require(faults, positive(lease), "refunds.lease must be longer than zero, for example 30s");
-        require(
-                faults,
-                lease.compareTo(CallLimits.LONGEST_LEASE) <= 0,
-                "refunds.lease must be at most " + CallLimits.LONGEST_LEASE.toSeconds()
-                        + "s: a reply that could not be stored within the lease is still handed on after it, for"
-                        + " example 30s");
-        require(faults, positive(sweepEvery), "refunds.sweep-every must be longer than zero, for example 5s");
-        require(faults, positive(sweepAfter), "refunds.sweep-after must be longer than zero, for example 30s");
-        require(
-                faults,
-                !providers.isEmpty(),
-                "refunds.providers is empty: set up at least one, as its page in docs/providers says");
-        providers.forEach(
-                (name, provider) -> ProviderChecks.check(faults, "refunds.providers." + name, provider, lease));
-        OperatorChecks.check(faults, operators);
-        require(
-                faults,
-                positive(signatureWindow),
-                "refunds.signature-window must be longer than zero, for example 300s");
-        clients.forEach((scope, client) -> check(faults, scope, client));
-        review.fourEyesAbove()
-                .forEach((currency, minor) -> require(
-                        faults,
-                        currency.matches("[A-Za-z]{3}") && minor >= 0,
-                        "refunds.review.four-eyes-above." + currency
-                                + " must be an ISO 4217 code and an amount in minor units of zero or more"));
-        if (events.webhook().isSet()) {
-            read(
-                    faults,
-                    "refunds.events.webhook.url",
-                    () -> Webhook.address(events.webhook().url()));
-            read(
-                    faults,
-                    "refunds.events.webhook.secret",
-                    () -> WebhookSecret.of(events.webhook().secret()));
-        }
-        return List.copyOf(faults);
-    }
-
-    private static void check(List<String> faults, Db db) {
-        require(faults, Db.isUrl(db.url()), Db.URL_RULE);
-        require(
-                faults,
-                db.user() != null,
-                "refunds.db.user (REFUNDS_DB_USER) is not set: give the application's database user");
-        require(
-                faults,
-                db.migrationPassword().isEmpty(),
-                "refunds.db.migration-password (REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
-                        + " run the command migrate with it, then serve without it");
-        require(
-                faults,
-                db.requestTimeout().toSeconds() >= 2 && db.requestTimeout().toSeconds() <= 20,
-                "refunds.db.request-timeout must be 2s to 20s");
-    }
-
-    private static void check(List<String> faults, String scope, Client client) {
-        ClientSecrets.read("refunds.clients", scope, client.secrets(), faults);
-        require(
-                faults,
-                client.requestsPerSecond() > 0,
-                "refunds.clients." + scope + ".requests-per-second must be more than zero, for example 200");
-        client.limits()
-                .forEach((currency, minor) -> require(
-                        faults,
-                        Money.isCurrency(currency) && minor >= 0 && minor <= Money.MAX_MINOR,
-                        "refunds.clients." + scope + ".limits." + currency + " must be an ISO 4217 code and 0 to "
-                                + Money.MAX_MINOR + " minor units"));
-    }
-
-    /** A fault more if the setting is not what it must be. */
-    static void read(List<String> faults, String key, Runnable reading) {
-        try {
-            reading.run();
-        } catch (IllegalArgumentException wrong) {
-            faults.add(key + " " + wrong.getMessage());
-        }
-    }
-
-    static boolean positive(Duration duration) {
-        return duration.isPositive();
-    }
-
-    static void require(List<String> faults, boolean fine, String fault) {
-        if (!fine) {
-            faults.add(fault);
-        }
+        return SettingsRules.faults(this);
     }
 }

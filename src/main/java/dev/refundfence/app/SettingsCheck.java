@@ -28,11 +28,11 @@ final class SettingsCheck implements BindHandler {
         RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
         for (String key : List.of("server.port", "management.server.port")) {
             settings.bind(key, Bindable.of(Integer.class), check)
-                    .ifBound(port -> RefundsProperties.require(
+                    .ifBound(port -> SettingsRules.require(
                             check.faults, port <= LAST_PORT, key + " must be at most " + LAST_PORT));
         }
         settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
-                .ifBound(address -> RefundsProperties.require(
+                .ifBound(address -> SettingsRules.require(
                         check.faults,
                         address.matches("(dns|unix):\\S+|[^/\\s]+"),
                         "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));

@@ -25,6 +25,7 @@ import dev.refundfence.store.review.RefundQueries;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.workflow.contract.CallLimits;
+import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -95,8 +96,7 @@ class StoreConfiguration {
 
     @Bean
     Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
-        return new Claims(
-                transactions, new Claims.Holder(WorkerName.ofThisProcess(), properties.lease()), accounts(providers));
+        return new Claims(transactions, new Claims.Holder(workerName(), properties.lease()), accounts(providers));
     }
 
     @Bean
@@ -111,7 +111,7 @@ class StoreConfiguration {
 
     @Bean
     FencedWrites writes(Transactions transactions, Providers providers) {
-        return new FencedWrites(transactions, WorkerName.ofThisProcess(), contracts(providers));
+        return new FencedWrites(transactions, workerName(), contracts(providers));
     }
 
     @Bean
@@ -166,5 +166,10 @@ class StoreConfiguration {
             ProviderGateway gateway = providers.find(name);
             return gateway == null ? null : gateway.account();
         };
+    }
+
+    /** Process id and host, stored in {@code refund_attempts.worker}. For diagnosis only: no decision reads it. */
+    private static String workerName() {
+        return ManagementFactory.getRuntimeMXBean().getName();
     }
 }

@@ -14,18 +14,23 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.envconfig.ClientConfigProfile;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.spring.boot.TemporalOptionsCustomizer;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.NestedExceptionUtils;
 
 /** What the Temporal starter needs from us: how our types cross, and one gate worker a provider. */
 @Configuration(proxyBeanMethods = false)
@@ -40,6 +45,22 @@ class TemporalConfiguration {
     private static final int DATABASE_STEPS = 64;
     // Runs that wait beyond this number are replayed when they wake.
     private static final int CACHED_RUNS = 1_000;
+
+    /** Reads the API key and TLS settings from Temporal's standard environment variables. */
+    @Bean
+    TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> standardEnvironment() {
+        return ours -> {
+            try {
+                WorkflowServiceStubsOptions theirs = ClientConfigProfile.load().toWorkflowServiceStubsOptions();
+                return WorkflowServiceStubsOptions.newBuilder(theirs)
+                        .setTarget(ours.build().getTarget());
+            } catch (IOException | RuntimeException e) {
+                throw StartRefusedException.wrongConfiguration(List.of(
+                        "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
+                                + NestedExceptionUtils.getMostSpecificCause(e)));
+            }
+        };
+    }
 
     @Bean
     DataConverter dataConverter() {

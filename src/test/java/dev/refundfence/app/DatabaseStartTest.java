@@ -2,6 +2,7 @@ package dev.refundfence.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.DatabaseStart.DatabaseAdvice;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.sql.Connection;

@@ -1,12 +1,21 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.cli.call.RefusedException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -14,6 +23,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command about many reviews. */
 abstract class BulkCommand implements Callable<Integer> {
@@ -68,5 +78,175 @@ abstract class BulkCommand implements Callable<Integer> {
 
     PrintWriter out() {
         return spec.commandLine().getOut();
+    }
+
+    /** Proposes one resolution for many reviews. */
+    @Command(
+            name = "resolve-all",
+            mixinStandardHelpOptions = true,
+            description = "Proposes one resolution for all reviews of a reason, or for those with the given keys.")
+    static final class ResolveAll extends BulkCommand {
+
+        @Option(names = "--resolution", required = true, description = "As for resolve, except confirm_succeeded.")
+        String resolution = "";
+
+        @Option(
+                names = "--evidence",
+                required = true,
+                description = "Where the proof is: a ticket, a statement's line.")
+        String evidence = "";
+
+        @Option(names = "--reason", required = true, description = "Words for people.")
+        String reason = "";
+
+        @Override
+        public Integer call() {
+            if (selection.keys.isEmpty() && selection.reviewReason == null) {
+                throw new IllegalArgumentException("say which reviews: give --review-reason, or their keys");
+            }
+            if (resolution.equals("confirm_succeeded")) {
+                throw new IllegalArgumentException("confirm_succeeded needs each refund's id at the provider:"
+                        + " propose each with review resolve; approve-all approves them together");
+            }
+            OperatorClient desk = OperatorClient.ofEnvironment();
+            List<ObjectNode> refunds = selection.find(desk).stream()
+                    .map(review -> ((ObjectNode) review).retain("scope", "operation_key", "attempt"))
+                    .toList();
+            if (refunds.isEmpty()) {
+                throw new RefusedException("not_found: no open review matches; see ./refunds review list");
+            }
+            return report(inBatches(
+                    refunds,
+                    batch -> desk.post(
+                            "/reviews/resolutions",
+                            Map.of(
+                                    "resolution",
+                                    resolution,
+                                    "evidence",
+                                    evidence,
+                                    "reason",
+                                    reason,
+                                    "refunds",
+                                    batch))));
+        }
+    }
+
+    /** Approves many proposals: by their ids and their total, so that nothing is approved that was not shown. */
+    @Command(
+            name = "approve-all",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Approves many proposals of other people.",
+                "Without --proposals and --effect it shows those that wait, and the command that approves exactly these."
+            })
+    static final class ApproveAll extends BulkCommand {
+
+        private static final Pattern AMOUNT = Pattern.compile("\\d+(\\.\\d+)?");
+
+        @ArgGroup(exclusive = false)
+        private @Nullable Shown shown;
+
+        /** What the approver was shown. */
+        static final class Shown {
+            @Option(
+                    names = "--proposals",
+                    required = true,
+                    split = ",",
+                    paramLabel = "ID",
+                    description = "The proposals that you looked at.")
+            List<Long> ids = new ArrayList<>();
+
+            @Option(names = "--effect", required = true, description = "Their total, as shown: 'send 750.00 EUR'.")
+            String effect = "";
+        }
+
+        @Override
+        public Integer call() {
+            OperatorClient desk = OperatorClient.ofEnvironment();
+            if (shown == null) {
+                showWaiting(desk);
+                throw new IllegalArgumentException(
+                        "nothing was approved: name what you approve with --proposals and --effect");
+            }
+            if (!selection.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--proposals alone says what is approved; leave out keys and filters");
+            }
+            ArrayNode proposals = fetch(desk, shown.ids.stream().distinct().toList());
+            if (!total(proposals).equals(shown.effect)) {
+                throw new RefusedException("review_changed: nothing was approved; the effect of these proposals is '"
+                        + total(proposals) + "'");
+            }
+            List<ObjectNode> approvals = proposals
+                    .valueStream()
+                    .map(proposal -> ((ObjectNode) proposal).retain("id", "effect"))
+                    .toList();
+            return report(inBatches(approvals, batch -> desk.post("/resolutions/approve", Map.of("proposals", batch))));
+        }
+
+        private void showWaiting(OperatorClient desk) {
+            List<Long> ids = selection.find(desk).stream()
+                    .filter(review -> review.hasNonNull("awaiting_approval"))
+                    .map(review -> review.path("awaiting_approval").asLong())
+                    .sorted()
+                    .toList();
+            if (ids.isEmpty()) {
+                throw new RefusedException("not_found: none of these reviews waits for approval");
+            }
+            ArrayNode proposals = fetch(desk, ids);
+            if (json) {
+                out().println(proposals
+                        .objectNode()
+                        .put("effect", total(proposals))
+                        .set("items", proposals));
+            } else {
+                printByDecision(proposals);
+                out().println("To approve these " + ids.size() + ":");
+                // The line is pasted into a shell.
+                out().println("  ./refunds review approve-all --proposals " + joined(ids) + " --effect '"
+                        + total(proposals).replaceAll("[^A-Za-z0-9., ]", "_") + "'");
+            }
+            out().flush();
+        }
+
+        /** Each decision's words once and in full, above its refunds, so that a different one among fifty stands out. */
+        private void printByDecision(ArrayNode proposals) {
+            Map<JsonNode, ArrayNode> groups = new LinkedHashMap<>();
+            for (JsonNode proposal : proposals) {
+                JsonNode decision =
+                        ((ObjectNode) proposal).deepCopy().retain("resolution", "evidence", "reason", "proposed_by");
+                groups.computeIfAbsent(decision, absent -> proposals.arrayNode())
+                        .add(proposal);
+            }
+            groups.forEach((decision, rows) -> {
+                Cells.fields(out(), decision);
+                Cells.print(
+                        out(),
+                        rows,
+                        List.of("id", "scope", "operation_key", "provider", "effect", "provider_refund_id"));
+                out().println();
+            });
+        }
+
+        /** Adds up effects that differ only in their amount: {@code release 3.00 EUR, send 750.00 EUR}. */
+        private static String total(ArrayNode proposals) {
+            Map<String, BigDecimal> sums = new TreeMap<>();
+            for (JsonNode proposal : proposals) {
+                Matcher amount = AMOUNT.matcher(proposal.path("effect").asString());
+                BigDecimal value = amount.find() ? new BigDecimal(amount.group()) : BigDecimal.ZERO;
+                sums.merge(amount.replaceFirst("#"), value, BigDecimal::add);
+            }
+            return sums.entrySet().stream()
+                    .map(sum -> sum.getKey().replace("#", sum.getValue().toPlainString()))
+                    .collect(Collectors.joining(", "));
+        }
+
+        private static ArrayNode fetch(OperatorClient desk, List<Long> ids) {
+            return inBatches(ids, batch -> desk.get("/resolutions?ids=" + joined(batch)));
+        }
+
+        private static String joined(List<Long> ids) {
+            return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+        }
     }
 }

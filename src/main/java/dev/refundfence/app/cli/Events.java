@@ -64,7 +64,7 @@ final class Events implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DeskClient desk = DeskClient.ofEnvironment();
+        OperatorClient desk = OperatorClient.ofEnvironment();
         if (redrive == null) {
             list(desk);
         } else if (redrive.ids.contains(ALL)) {
@@ -76,7 +76,7 @@ final class Events implements Callable<Integer> {
         return ExitStatus.DONE;
     }
 
-    private void list(DeskClient desk) {
+    private void list(OperatorClient desk) {
         JsonNode page =
                 desk.get("/events?limit=" + PAGE + Call.parameter("state", state) + Call.parameter("cursor", cursor));
         PrintWriter out = spec.commandLine().getOut();
@@ -94,7 +94,7 @@ final class Events implements Callable<Integer> {
     }
 
     /** A page and a line at a time, until none is dead or none of a page was any more. */
-    private void redriveAll(DeskClient desk, String reason) {
+    private void redriveAll(OperatorClient desk, String reason) {
         boolean more = true;
         while (more) {
             List<String> dead = new ArrayList<>();
@@ -106,7 +106,7 @@ final class Events implements Callable<Integer> {
     }
 
     /** Answers how many were dead. */
-    private long redrive(DeskClient desk, List<String> ids, String reason) {
+    private long redrive(OperatorClient desk, List<String> ids, String reason) {
         JsonNode answer = desk.post("/events/redrive", Map.of("event_ids", ids, "reason", reason));
         long redriven = answer.path("redriven").asLong();
         long others = answer.path("passed_over").asLong();

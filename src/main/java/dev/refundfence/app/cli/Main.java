@@ -1,5 +1,11 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.cli.KeyCommand.Cancel;
+import dev.refundfence.app.cli.KeyCommand.Get;
+import dev.refundfence.app.cli.KeyCommand.History;
+import dev.refundfence.app.cli.ProviderCommand.Budget;
+import dev.refundfence.app.cli.ProviderCommand.Pause;
+import dev.refundfence.app.cli.ProviderCommand.Resume;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.services.ServiceMissingException;
 import java.io.PrintWriter;

@@ -30,7 +30,7 @@ final class Orphans implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode page = DeskClient.ofEnvironment().get("/orphans?limit=500&cursor=" + cursor);
+        JsonNode page = OperatorClient.ofEnvironment().get("/orphans?limit=500&cursor=" + cursor);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(page);
@@ -63,7 +63,7 @@ final class Orphans implements Callable<Integer> {
     int dismiss(
             @Parameters(paramLabel = "ID", arity = "1..*", description = "As listed; at most 500.") List<Long> ids,
             @Option(names = "--reason", required = true, description = "What explains them.") String reason) {
-        JsonNode answer = DeskClient.ofEnvironment().post("/orphans/dismiss", Map.of("ids", ids, "reason", reason));
+        JsonNode answer = OperatorClient.ofEnvironment().post("/orphans/dismiss", Map.of("ids", ids, "reason", reason));
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 json

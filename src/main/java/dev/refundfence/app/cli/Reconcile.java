@@ -80,7 +80,7 @@ final class Reconcile implements Callable<Integer> {
     }
 
     private void sendAll(InputFile input, long lines) throws IOException {
-        DeskClient desk = DeskClient.ofEnvironment();
+        OperatorClient desk = OperatorClient.ofEnvironment();
         List<Map<String, Object>> batch = new ArrayList<>();
         try (CsvFile csv = input.csv();
                 Bar bar = json ? null : new Bar("settlement lines", lines)) {
@@ -102,7 +102,7 @@ final class Reconcile implements Callable<Integer> {
         }
     }
 
-    private void send(DeskClient desk, String hash, List<Map<String, Object>> batch) {
+    private void send(OperatorClient desk, String hash, List<Map<String, Object>> batch) {
         JsonNode taken = desk.post(
                 "/settlements/" + Call.part(provider), Map.of("file_sha256", hash, "lines", List.copyOf(batch)));
         stored += taken.path("stored").asLong();

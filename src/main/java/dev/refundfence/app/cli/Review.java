@@ -1,5 +1,7 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.cli.BulkCommand.ApproveAll;
+import dev.refundfence.app.cli.BulkCommand.ResolveAll;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
 import java.io.PrintWriter;
@@ -50,7 +52,7 @@ final class Review implements Runnable {
             @Option(names = "--json", description = JSON) boolean json) {
         String path =
                 "/reviews?limit=" + PAGE + Call.parameter("reason", reason) + Call.parameter("provider", provider);
-        JsonNode page = DeskClient.ofEnvironment().get(path);
+        JsonNode page = OperatorClient.ofEnvironment().get(path);
         say(
                 json,
                 page,
@@ -78,7 +80,7 @@ final class Review implements Runnable {
             @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        DeskClient desk = DeskClient.ofEnvironment();
+        OperatorClient desk = OperatorClient.ofEnvironment();
         JsonNode file = desk.get("/refunds/" + name(desk, scope, key));
         say(json, file, () -> tell(file));
         return ExitStatus.DONE;
@@ -145,7 +147,7 @@ final class Review implements Runnable {
             @picocli.CommandLine.Mixin Decided decided,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        DeskClient desk = DeskClient.ofEnvironment();
+        OperatorClient desk = OperatorClient.ofEnvironment();
         String name = name(desk, scope, key);
         long seen = desk.get("/refunds/" + name).path("refund").path("attempt").asLong();
         return outcome(json, desk.post("/reviews/" + name + "/resolutions", decided.body(seen)));
@@ -179,7 +181,7 @@ final class Review implements Runnable {
             @ArgGroup(exclusive = false) @Nullable Shown shown,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        DeskClient desk = DeskClient.ofEnvironment();
+        OperatorClient desk = OperatorClient.ofEnvironment();
         JsonNode file = desk.get("/refunds/" + name(desk, scope, key));
         if (shown == null) {
             JsonNode proposal = openProposal(file);
@@ -283,7 +285,7 @@ final class Review implements Runnable {
     }
 
     /** {@code scope/key} as it stands in a path; the scope is looked for where it is not given. */
-    private static String name(DeskClient desk, @Nullable String scope, String key) {
+    private static String name(OperatorClient desk, @Nullable String scope, String key) {
         String caller = scope != null
                 ? scope
                 : ReviewSelection.byKey(desk, key).path("scope").asString();

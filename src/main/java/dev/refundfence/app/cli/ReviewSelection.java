@@ -29,7 +29,7 @@ final class ReviewSelection {
     String scope;
 
     /** The one open review with that key. */
-    static JsonNode byKey(DeskClient desk, String key) {
+    static JsonNode byKey(OperatorClient desk, String key) {
         ReviewSelection selection = new ReviewSelection();
         selection.keys.add(key);
         return selection.find(desk).getFirst();
@@ -40,7 +40,7 @@ final class ReviewSelection {
     }
 
     /** One for each refund, from all pages. Refuses a key that names no review, or those of two callers. */
-    List<JsonNode> find(DeskClient desk) {
+    List<JsonNode> find(OperatorClient desk) {
         Map<Long, JsonNode> found = new LinkedHashMap<>();
         String cursor = null;
         do {

@@ -2,8 +2,11 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.StartRefusedException;
 import java.util.Optional;
+import org.springframework.boot.SpringBootExceptionReporter;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Why the application did not start, where a person can mend it. Spring wraps the reason in one exception per bean on the way; its own
@@ -33,5 +36,15 @@ record StartFailure(int status, String message) {
     private static String busy(int port) {
         return "port " + port + " is taken by another program. Stop that program, or set SERVER_PORT (requests) or"
                 + " MANAGEMENT_SERVER_PORT (health) to another port.";
+    }
+
+    /** Keeps Spring from reporting what {@link Main} prints. Registered in {@code META-INF/spring.factories}. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    static final class Reporter implements SpringBootExceptionReporter {
+
+        @Override
+        public boolean reportException(Throwable failure) {
+            return StartFailure.within(failure).isPresent();
+        }
     }
 }

@@ -4,7 +4,7 @@ import dev.refundfence.app.cli.submit.Check;
 import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.cli.submit.Outcomes;
 import dev.refundfence.app.cli.submit.ResultFile;
-import dev.refundfence.app.cli.submit.Signals;
+import dev.refundfence.app.cli.submit.Stop.Signals;
 import dev.refundfence.app.cli.submit.Submission;
 import dev.refundfence.app.cli.submit.Tally;
 import dev.refundfence.app.demo.Bar;
@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,7 +24,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Asks for all refunds of a file, or registers all its payments; docs/submitting-files.md tells the rules. */
 @Command(
@@ -165,10 +169,10 @@ final class Submit implements Callable<Integer> {
         try (ResultFile answers = ResultFile.open(kept, head(input, login), again, tally);
                 Signals signals = new Signals()) {
             long before = tally.all();
-            Submission.Manner manner = new Submission.Manner(atOnce, Duration.ofSeconds(patience));
             try (Bar bar = new Bar("sending", lines)) {
                 bar.reach(before);
-                new Submission(input, answers, login.connection(), manner).run(signals.stop(), tally, bar);
+                new Submission(input, answers, login.connection(), atOnce, Duration.ofSeconds(patience))
+                        .run(signals.stop(), tally, bar);
             } finally {
                 summarize(tally, before, lines);
                 say("answers: " + kept);
@@ -202,5 +206,52 @@ final class Submit implements Callable<Integer> {
     private void say(String line) {
         spec.commandLine().getOut().println("  " + line);
         spec.commandLine().getOut().flush();
+    }
+
+    /** Prints the lines of {@code submit --outcome} as they come, so that a file may have any size. */
+    private static final class OutcomeReport {
+
+        private final PrintWriter out;
+        private final boolean json;
+        private final Map<String, Long> counts = new TreeMap<>();
+
+        OutcomeReport(PrintWriter out, boolean json) {
+            this.out = out;
+            this.json = json;
+        }
+
+        void add(Outcomes.Outcome line) {
+            if (json) {
+                out.println(line.json());
+            } else {
+                if (counts.isEmpty()) {
+                    row("LINE", "KEY", "OUTCOME", "MOVED MINOR", "PROVIDER REFUND ID", "CODE");
+                }
+                JsonNode refund = Objects.requireNonNullElse(line.refund(), MissingNode.getInstance());
+                row(
+                        line.line(),
+                        line.key(),
+                        line.outcome(),
+                        refund.path("moved_minor").asString("-"),
+                        refund.path("provider_refund_id").asString("-"),
+                        Objects.requireNonNullElse(line.code(), "-"));
+            }
+            out.flush();
+            counts.merge(line.outcome(), 1L, Long::sum);
+        }
+
+        /** Prints the counts, and returns the exit status. */
+        int finish() {
+            if (!json) {
+                out.println();
+                counts.forEach((outcome, lines) -> out.println("  " + outcome + ": " + lines));
+                out.flush();
+            }
+            return counts.keySet().stream().allMatch("succeeded"::equals) ? ExitStatus.DONE : ExitStatus.WRONG;
+        }
+
+        private void row(Object... cells) {
+            out.println(Cells.clean(String.format(Locale.ROOT, "%6s  %-24s  %-13s  %11s  %-32s  %s", cells)));
+        }
     }
 }

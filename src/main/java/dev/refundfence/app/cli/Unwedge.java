@@ -43,7 +43,7 @@ final class Unwedge implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode answer = DeskClient.ofEnvironment()
+        JsonNode answer = OperatorClient.ofEnvironment()
                 .post("/refunds/" + Call.part(owner()) + "/" + Call.part(key) + "/unwedge", Map.of("reason", reason));
         PrintWriter out = spec.commandLine().getOut();
         out.println(

@@ -1,5 +1,7 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.app.orders.PaymentsController.PaymentAnswer;
+import dev.refundfence.app.orders.RefundsController.PageAnswer;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.DocumentedCall;
 import dev.refundfence.http.ProblemCode;

@@ -1,12 +1,18 @@
 package dev.refundfence.app.relay;
 
 import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.http.webhook.DueEvent;
+import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
+import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.store.database.DatabaseFailedException;
 import dev.refundfence.store.outbox.Outbox;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -22,5 +28,37 @@ class RelayConfiguration {
                         .map(receiver -> new Relay("refunds", receiver, new OutboxSource(outbox), courier))
                         .toList(),
                 outbox::prune);
+    }
+
+    /** The outbox, as a relay knows it. */
+    record OutboxSource(Outbox outbox) implements EventSource {
+
+        @Override
+        public List<DueEvent> take(int atMost, Duration hold) {
+            return outbox.take(atMost, hold).stream()
+                    .map(event -> new DueEvent(
+                            event.id(), event.type(), event.happened(), event.refund(), event.tries(), event.age()))
+                    .toList();
+        }
+
+        @Override
+        public void delivered(DueEvent event) {
+            outbox.delivered(event.id());
+        }
+
+        @Override
+        public void later(DueEvent event, String trouble, Duration delay) {
+            outbox.later(new Outbox.Try(event.id(), event.tries()), trouble, delay);
+        }
+
+        @Override
+        public void dead(DueEvent event, String trouble) {
+            outbox.dead(new Outbox.Try(event.id(), event.tries()), trouble);
+        }
+
+        @Override
+        public boolean isOutage(RuntimeException failure) {
+            return failure instanceof DatabaseFailedException || failure instanceof CommitUnknownException;
+        }
     }
 }

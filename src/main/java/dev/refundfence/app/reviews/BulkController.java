@@ -4,6 +4,7 @@ import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.store.review.OpenReview;
 import dev.refundfence.store.review.ProposalSummary;
 import dev.refundfence.store.review.Reviews;
 import jakarta.servlet.http.HttpServletRequest;
@@ -61,7 +62,7 @@ class BulkController {
     @PostMapping("/reviews/resolutions")
     String resolve(HttpServletRequest request, Principal operator) {
         BulkResolutionBody body = RequestReader.readBody(request, BulkResolutionBody.class);
-        DeskPage<BulkResolutionBody.Target> targets = body.select(reviews);
+        OperatorPage<BulkResolutionBody.Target> targets = body.select(reviews);
         List<Result> results = new ArrayList<>();
         for (BulkResolutionBody.Target target : targets.items()) {
             results.add(decide(
@@ -73,18 +74,18 @@ class BulkController {
                             body.about(target),
                             operator.getName())));
         }
-        return DeskJson.write(new DeskPage<>(results, targets.nextCursor()));
+        return OperatorJson.write(new OperatorPage<>(results, targets.nextCursor()));
     }
 
     @GetMapping("/resolutions")
     String show(@RequestParam(defaultValue = "") String ids) {
         if (!ids.matches("[0-9,]+")) {
-            throw DeskPage.wrong("ids must be the ids of proposals, with commas between");
+            throw OperatorPage.wrong("ids must be the ids of proposals, with commas between");
         }
         List<Long> wanted = Stream.of(ids.split(",", -1))
-                .map(id -> DeskPage.number("each of ids", id))
+                .map(id -> OperatorPage.number("each of ids", id))
                 .toList();
-        return DeskJson.write(Map.of("items", find(wanted)));
+        return OperatorJson.write(Map.of("items", find(wanted)));
     }
 
     @PostMapping("/resolutions/approve")
@@ -103,7 +104,7 @@ class BulkController {
                     approval.id(),
                     () -> desk.approve(approval.id(), approval.effect(), operator.getName())));
         }
-        return DeskJson.write(Map.of("items", results));
+        return OperatorJson.write(Map.of("items", results));
     }
 
     /** One for each id, in the same order. */
@@ -133,10 +134,72 @@ class BulkController {
         }
     }
 
-    static <T> List<T> checked(String field, List<T> items) {
+    private static <T> List<T> checked(String field, List<T> items) {
         if (items.isEmpty() || items.size() > Reviews.LONGEST_PAGE || items.contains(null)) {
             throw StrictJson.invalid(field + " must be a list of 1 to " + Reviews.LONGEST_PAGE + " objects");
         }
         return items;
+    }
+
+    /** One decision about many refunds: those in {@code refunds}, or a page of the reviews with {@code reviewReason} at {@code provider}. */
+    record BulkResolutionBody(
+            @Nullable String resolution,
+            @Nullable String evidence,
+            @Nullable String reason,
+            @Nullable List<Target> refunds,
+            @Nullable String reviewReason,
+            @Nullable String provider,
+            @Nullable String cursor) {
+
+        /** What differs from refund to refund; as in {@link ResolutionBody}. */
+        record Target(
+                String scope,
+                String operationKey,
+                long attempt,
+                @Nullable String providerRefundId,
+                @Nullable Long movedMinor,
+                @Nullable String movedCurrency) {
+
+            static Target of(OpenReview review) {
+                return new Target(review.scope(), review.operationKey(), review.attempt(), null, null, null);
+            }
+        }
+
+        /** The selected refunds. A fault anywhere in the body is refused here, before anything is stored. */
+        OperatorPage<Target> select(Reviews reviews) {
+            if (refunds == null ? reviewReason == null : reviewReason != null || provider != null || cursor != null) {
+                throw StrictJson.invalid("give either refunds, or review_reason with an optional provider and cursor");
+            }
+            if (refunds != null) {
+                checked("refunds", refunds).forEach(this::check);
+                return new OperatorPage<>(refunds, null);
+            }
+            // The decision must be well formed even where no review matches.
+            check(new Target("", "", 0, null, null, null));
+            OperatorPage<OpenReview> page = OperatorPage.of(
+                    reviews.open(
+                            new Reviews.Page(reviewReason, provider, OperatorPage.mark(cursor), Reviews.LONGEST_PAGE)),
+                    Reviews.LONGEST_PAGE,
+                    last -> OperatorPage.cursor(new Reviews.Mark(last.since(), last.id())));
+            return new OperatorPage<>(page.items().stream().map(Target::of).toList(), page.nextCursor());
+        }
+
+        ResolutionBody about(Target target) {
+            return new ResolutionBody(
+                    resolution,
+                    target.attempt(),
+                    evidence,
+                    reason,
+                    target.providerRefundId(),
+                    target.movedMinor(),
+                    target.movedCurrency());
+        }
+
+        private void check(Target target) {
+            ResolutionBody body = about(target);
+            body.seenAttempt();
+            body.moved();
+            body.grounds();
+        }
     }
 }

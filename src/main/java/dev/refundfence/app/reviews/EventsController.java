@@ -1,6 +1,7 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.outbox.UndeliveredEvent;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.review.Reviews.Mark;
@@ -40,13 +41,13 @@ class EventsController {
             @RequestParam(defaultValue = "dead") String state,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int most = DeskPage.limit(limit);
+        int most = OperatorPage.limit(limit);
         List<UndeliveredEvent> items = switch (state) {
-            case "dead" -> events.dead(DeskPage.mark(cursor), most);
-            case "waiting" -> events.waiting(DeskPage.mark(cursor), most);
-            default -> throw DeskPage.wrong("state must be dead or waiting");
+            case "dead" -> events.dead(OperatorPage.mark(cursor), most);
+            case "waiting" -> events.waiting(OperatorPage.mark(cursor), most);
+            default -> throw OperatorPage.wrong("state must be dead or waiting");
         };
-        return DeskJson.write(DeskPage.of(items, most, last -> DeskPage.cursor(place(last))));
+        return OperatorJson.write(OperatorPage.of(items, most, last -> OperatorPage.cursor(place(last))));
     }
 
     @PostMapping("/redrive")
@@ -55,11 +56,31 @@ class EventsController {
         List<String> wanted = body.events();
         int redriven = events.redrive(wanted, operator.getName(), body.why());
         LOG.info("{} of {} events are sent once more, as {} wants", redriven, wanted.size(), operator.getName());
-        return DeskJson.write(new Redriven(redriven, wanted.size() - redriven));
+        return OperatorJson.write(new Redriven(redriven, wanted.size() - redriven));
     }
 
     private static Mark place(UndeliveredEvent event) {
         Instant time = event.deadAt() == null ? event.nextTryAt() : event.deadAt();
         return new Mark(Objects.requireNonNull(time, "what did not arrive is dead or due"), event.id());
+    }
+
+    /** Which dead events are to be sent once more, and why. */
+    record RedriveBody(
+            @Nullable List<@Nullable String> eventIds,
+            @Nullable String reason) {
+
+        static final int MOST_EVENTS = 500;
+
+        List<String> events() {
+            if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MOST_EVENTS) {
+                throw StrictJson.invalid("event_ids must be 1 to " + MOST_EVENTS + " ids of events");
+            }
+            // One that is null is no event's, like any other that is not there.
+            return eventIds.stream().filter(Objects::nonNull).toList();
+        }
+
+        String why() {
+            return ResolutionBody.text("reason", reason);
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ProviderControl.Change;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
 import jakarta.servlet.http.HttpServletRequest;
@@ -78,7 +79,7 @@ class ProvidersController {
         boolean approves = operator.getAuthorities().stream().anyMatch(role -> "approver".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {
             throw new ProblemException(
-                    DeskProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets budgets");
+                    OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets budgets");
         }
     }
 
@@ -93,7 +94,7 @@ class ProvidersController {
             LOG.warn("the database is adopted; {} refunds are looked up before they are sent", server.adopt(by));
         } else if (server.isNew()) {
             throw new ProblemException(
-                    DeskProblem.DATABASE_CHANGED,
+                    OperatorProblem.DATABASE_CHANGED,
                     "the database is on another server, which may lack what was committed last: resume with"
                             + " new_database (--new-database) once that is settled");
         }
@@ -111,7 +112,7 @@ class ProvidersController {
 
     private String told(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
-        return DeskJson.write(new Switched(
+        return OperatorJson.write(new Switched(
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
@@ -119,5 +120,47 @@ class ProvidersController {
                 gateway == null ? null : gateway.account(),
                 now.changedBy(),
                 now.changedAt()));
+    }
+
+    /** What is to be switched for a provider, and why. {@code newDatabase}: the resume takes the database's new server for good. */
+    record SwitchBody(
+            @Nullable Boolean sendsPaused,
+            @Nullable Double callsPerSecond,
+            @Nullable Boolean newDatabase,
+            @Nullable String reason) {
+
+        // The column has three places after the point; nobody pays a provider that takes more calls than that.
+        private static final double LEAST = 0.001;
+        private static final double MOST = 100_000;
+
+        Change change() {
+            if (sendsPaused == null && callsPerSecond == null) {
+                throw StrictJson.invalid("give sends_paused, calls_per_second or both");
+            }
+            if (callsPerSecond != null && !(callsPerSecond >= LEAST && callsPerSecond <= MOST)) {
+                throw StrictJson.invalid("calls_per_second must be more than zero and at most 100000;"
+                        + " to stop sends, give sends_paused: look-ups must go on");
+            }
+            if (adoptsServer() && !isResume()) {
+                throw StrictJson.invalid("new_database goes with \"sends_paused\": false only");
+            }
+            return new Change(sendsPaused, callsPerSecond);
+        }
+
+        boolean isResume() {
+            return Boolean.FALSE.equals(sendsPaused);
+        }
+
+        boolean isOnlyPause() {
+            return Boolean.TRUE.equals(sendsPaused) && callsPerSecond == null;
+        }
+
+        boolean adoptsServer() {
+            return Boolean.TRUE.equals(newDatabase);
+        }
+
+        String why() {
+            return ResolutionBody.text("reason", reason);
+        }
     }
 }

@@ -54,12 +54,12 @@ record ResolutionBody(
         }
         if (providerRefundId == null || providerRefundId.isBlank()) {
             throw new ProblemException(
-                    DeskProblem.PROVIDER_REFUND_ID_MISSING,
+                    OperatorProblem.PROVIDER_REFUND_ID_MISSING,
                     "provider_refund_id must name the provider's refund that moved it");
         }
         if (providerRefundId.length() > LONGEST_ID) {
             throw new ProblemException(
-                    DeskProblem.PROVIDER_REFUND_ID_TOO_LONG,
+                    OperatorProblem.PROVIDER_REFUND_ID_TOO_LONG,
                     "provider_refund_id has at most " + LONGEST_ID + " characters");
         }
         if (!providerRefundId.matches("[\\x21-\\x7e]+")) {
@@ -67,7 +67,7 @@ record ResolutionBody(
         }
         if (movedMinor != null && movedMinor <= 0) {
             throw new ProblemException(
-                    DeskProblem.MOVED_MINOR_INVALID, "moved_minor must be more than zero, in minor units");
+                    OperatorProblem.MOVED_MINOR_INVALID, "moved_minor must be more than zero, in minor units");
         }
         if (movedCurrency != null && (movedMinor == null || !Money.isCurrency(movedCurrency))) {
             throw StrictJson.invalid("moved_currency must be an upper-case ISO 4217 code, and needs moved_minor");
@@ -77,11 +77,11 @@ record ResolutionBody(
 
     static String text(String field, @Nullable String value) {
         if (value == null || value.isBlank()) {
-            throw new ProblemException(DeskProblem.of(field, "missing"), field + " must not be empty");
+            throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");
         }
         if (value.length() > LONGEST_TEXT) {
             throw new ProblemException(
-                    DeskProblem.of(field, "too_long"),
+                    OperatorProblem.of(field, "too_long"),
                     field + " has at most " + LONGEST_TEXT + " characters; give a reference");
         }
         return value;

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The desk over HTTP. Who asks was settled before (see {@link DeskConfiguration}); the name is the authenticated one, always. */
+/** The desk over HTTP. Who asks was settled before (see {@link OperatorApiConfiguration}); the name is the authenticated one, always. */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class ReviewController {
@@ -55,9 +55,10 @@ class ReviewController {
             @RequestParam @Nullable String provider,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int most = DeskPage.limit(limit);
-        List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, DeskPage.mark(cursor), most));
-        return DeskJson.write(DeskPage.of(items, most, last -> DeskPage.cursor(new Mark(last.since(), last.id()))));
+        int most = OperatorPage.limit(limit);
+        List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, OperatorPage.mark(cursor), most));
+        return OperatorJson.write(
+                OperatorPage.of(items, most, last -> OperatorPage.cursor(new Mark(last.since(), last.id()))));
     }
 
     @GetMapping("/refunds/{scope}/{operationKey}")
@@ -67,14 +68,14 @@ class ReviewController {
         if (file == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
         }
-        return DeskJson.write(file);
+        return OperatorJson.write(file);
     }
 
     @GetMapping("/orphans")
     String orphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
-        int most = DeskPage.limit(limit);
-        List<Orphan> items = reviews.orphans(DeskPage.number("cursor", cursor), most);
-        return DeskJson.write(DeskPage.of(items, most, last -> "" + last.id()));
+        int most = OperatorPage.limit(limit);
+        List<Orphan> items = reviews.orphans(OperatorPage.number("cursor", cursor), most);
+        return OperatorJson.write(OperatorPage.of(items, most, last -> "" + last.id()));
     }
 
     /** Which orphans are explained, and by what. */
@@ -89,7 +90,7 @@ class ReviewController {
         }
         int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.text("reason", body.reason()));
         LOG.info("{} orphans were dismissed by {}", dismissed, operator.getName());
-        return DeskJson.write(Map.of("dismissed", dismissed));
+        return OperatorJson.write(Map.of("dismissed", dismissed));
     }
 
     @PostMapping("/reviews/{scope}/{operationKey}/resolutions")
@@ -102,7 +103,7 @@ class ReviewController {
         ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
         ReviewService.Outcome outcome = desk.resolve(key(scope, operationKey), body, operator.getName());
         LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, operationKey, outcome.status());
-        return ResponseEntity.status(HttpStatus.CREATED).body(DeskJson.write(outcome));
+        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
     }
 
     /** {@code effect}: as it was shown with the proposal. */
@@ -111,9 +112,9 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/approve")
     String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
         String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
-        ReviewService.Outcome outcome = desk.approve(DeskPage.number("id", id), effect, operator.getName());
+        ReviewService.Outcome outcome = desk.approve(OperatorPage.number("id", id), effect, operator.getName());
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
-        return DeskJson.write(outcome);
+        return OperatorJson.write(outcome);
     }
 
     /** The refund of that path, stored or not; what cannot be a refund's name is not found. */

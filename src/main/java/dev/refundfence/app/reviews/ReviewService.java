@@ -9,6 +9,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalSummary;
+import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
 import dev.refundfence.store.review.ResolutionAnswer.Ambiguous;
@@ -22,7 +23,9 @@ import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What people may decide alone, what they may not, and who is woken after it. Thread-safe. */
 final class ReviewService {
@@ -80,7 +83,7 @@ final class ReviewService {
         String proposed = found.getFirst().effect();
         if (!proposed.equals(effect)) {
             throw new ProblemException(
-                    DeskProblem.REVIEW_CHANGED,
+                    OperatorProblem.REVIEW_CHANGED,
                     "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
         }
         return told(resolutions.approve(id, operator));
@@ -93,39 +96,40 @@ final class ReviewService {
             case AwaitingApproval waiting -> new Outcome(waiting.id(), "awaiting_approval");
             case ReviewChanged now ->
                 throw new ProblemException(
-                        DeskProblem.REVIEW_CHANGED,
+                        OperatorProblem.REVIEW_CHANGED,
                         "look again: the refund is " + now.state().word() + " at attempt "
                                 + now.attempt().number() + ", or a newer proposal was made"
                                 + ", or evidence came that was not judged yet, or a failed refund"
                                 + " lacks the provider's own proof of that success");
             case TooEarly early ->
                 throw new ProblemException(
-                        DeskProblem.TOO_EARLY,
+                        OperatorProblem.TOO_EARLY,
                         "a send may still be carried out; decide after " + early.retryAfter(),
                         early.retryAfter());
             case KeyTooOld old ->
                 throw new ProblemException(
-                        DeskProblem.KEY_TOO_OLD,
+                        OperatorProblem.KEY_TOO_OLD,
                         "the provider may have forgotten the key: a send now could be a second refund");
             case Ambiguous taken ->
                 throw new ProblemException(
-                        DeskProblem.PROVIDER_REFUND_ID_TAKEN,
+                        OperatorProblem.PROVIDER_REFUND_ID_TAKEN,
                         "the provider's refund of that id belongs to another refund");
             case ResolutionAnswer.OtherMoneyMoved(Money moved) ->
                 throw new ProblemException(
-                        DeskProblem.MOVED_MINOR_INVALID,
+                        OperatorProblem.MOVED_MINOR_INVALID,
                         "the provider says that " + moved + " moved: give moved_minor " + moved.minor()
                                 + " and moved_currency " + moved.currency() + " (--moved, --moved-currency)");
             case ResolutionAnswer.LookUpFirst lost ->
                 throw new ProblemException(
-                        DeskProblem.DATABASE_CHANGED,
+                        OperatorProblem.DATABASE_CHANGED,
                         "the database changed servers and may have lost a send: once it is resumed with --new-database, use look_up_again first");
             case ResolutionAnswer.ProviderUnknown(String name) ->
                 throw new ProblemException(
-                        DeskProblem.PROVIDER_UNKNOWN,
+                        OperatorProblem.PROVIDER_UNKNOWN,
                         "the refund's provider is not configured here: set or enable refunds.providers." + name);
             case OwnResolution own ->
-                throw new ProblemException(DeskProblem.OWN_RESOLUTION, "another person must approve what you proposed");
+                throw new ProblemException(
+                        OperatorProblem.OWN_RESOLUTION, "another person must approve what you proposed");
             case NotFound none ->
                 throw new ProblemException(CallProblem.NOT_FOUND, "there is no resolution of this id");
         };
@@ -134,5 +138,29 @@ final class ReviewService {
     private Outcome woken(long id, long jobId) {
         waking.wake(jobId);
         return new Outcome(id, "applied");
+    }
+
+    /**
+     * When a second person is asked.
+     *
+     * @param above by currency, the largest amount in minor units that one person may decide about; a currency without one: none
+     */
+    record FourEyes(Map<String, Long> above) {
+
+        FourEyes {
+            // An environment variable's name is lower case by the time it is a key.
+            above = above.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            entry -> entry.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
+        }
+
+        /** {@code minor}: the larger of what was ordered and what is said to have moved. */
+        boolean areNeeded(Resolution resolution, long minor, String currency) {
+            return switch (resolution) {
+                case LOOK_UP_AGAIN -> false;
+                case SEND_AGAIN -> true;
+                case CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED, DISMISS -> minor > above.getOrDefault(currency, 0L);
+            };
+        }
     }
 }

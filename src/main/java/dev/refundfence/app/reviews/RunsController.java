@@ -56,10 +56,12 @@ class RunsController {
         try {
             boolean ended = runs.replace(refunds.request(key), operator.getName() + ": " + why);
             LOG.info("The run of {} is replaced, as {} wants", key, operator.getName());
-            return DeskJson.write(new Unwedged(operationKey, ended));
+            return OperatorJson.write(new Unwedged(operationKey, ended));
         } catch (WorkflowServiceException away) {
             throw new ProblemException(
-                    DeskProblem.TEMPORAL_UNAVAILABLE, "Temporal does not answer; nothing was changed for good", SOON);
+                    OperatorProblem.TEMPORAL_UNAVAILABLE,
+                    "Temporal does not answer; nothing was changed for good",
+                    SOON);
         }
     }
 }

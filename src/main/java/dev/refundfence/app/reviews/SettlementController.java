@@ -3,14 +3,21 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
@@ -64,6 +71,63 @@ class SettlementController {
         }
         Taken taken = new Taken(stored, seenBefore, unmatched);
         LOG.info("Settlement lines of {} brought by {}: {}", provider, operator.getName(), taken);
-        return DeskJson.write(taken);
+        return OperatorJson.write(taken);
+    }
+
+    /** A part of a settlement file: which file, and some of its lines. */
+    record SettlementBody(
+            @Nullable String fileSha256, @Nullable List<Line> lines) {
+
+        static final int MOST_LINES = 200;
+
+        private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+        /** As it stands in the file. {@code providerKey} may be left out. */
+        record Line(
+                long line,
+                @Nullable String providerKey,
+                String providerRefundId,
+                long amountMinor,
+                String currency,
+                String status) {
+
+            SettlementLine read() {
+                if (line < 1) {
+                    throw StrictJson.invalid("line must be the line's number in the file, from 1");
+                }
+                try {
+                    return new SettlementLine(
+                            line,
+                            providerKey,
+                            providerRefundId,
+                            new Money(amountMinor, currency),
+                            SettlementLine.Status.of(status));
+                } catch (IllegalArgumentException wrong) {
+                    throw StrictJson.invalid("line " + line + ": " + wrong.getMessage());
+                }
+            }
+
+            /** Without its content, which may be anything. */
+            @Override
+            public String toString() {
+                return String.format(Locale.ROOT, "line %d", line);
+            }
+        }
+
+        String hash() {
+            if (fileSha256 == null || !HASH.matcher(fileSha256).matches()) {
+                throw StrictJson.invalid("file_sha256 must be the SHA-256 of the whole file, 64 digits of 0-9 a-f");
+            }
+            return fileSha256;
+        }
+
+        /** All lines, or a refusal of all. */
+        List<SettlementLine> read() {
+            hash();
+            if (lines == null || lines.isEmpty() || lines.size() > MOST_LINES || lines.contains(null)) {
+                throw StrictJson.invalid("lines must be 1 to " + MOST_LINES + " lines of the file");
+            }
+            return lines.stream().map(Line::read).toList();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
@@ -33,7 +34,7 @@ class WebhookController {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
-    private final Map<String, WebhookEndpoint> doors;
+    private final Map<String, Endpoint> doors;
     private final EvidenceInbox events;
     private final WorkflowWaker waking;
 
@@ -45,7 +46,7 @@ class WebhookController {
 
     @PostMapping("/webhooks/{provider}")
     ResponseEntity<Void> take(@PathVariable String provider, HttpServletRequest request) {
-        WebhookEndpoint door = doors.get(provider);
+        Endpoint door = doors.get(provider);
         if (door == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
@@ -66,7 +67,7 @@ class WebhookController {
         return ResponseEntity.noContent().build();
     }
 
-    private void store(WebhookEndpoint door, ProviderEvent event) {
+    private void store(Endpoint door, ProviderEvent event) {
         String provider = door.teller().provider();
         switch (events.store(door.teller(), event)) {
             // Usual: such an event often comes before the reply that tells the id.

@@ -2,6 +2,7 @@ package dev.refundfence.app.relay;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.SharedTables;
+import dev.refundfence.app.relay.RelayConfiguration.OutboxSource;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;

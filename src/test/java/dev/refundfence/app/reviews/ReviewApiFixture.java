@@ -92,7 +92,7 @@ final class ReviewApiFixture implements AutoCloseable {
             })
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({
-        DeskConfiguration.class,
+        OperatorApiConfiguration.class,
         ReviewController.class,
         SettlementController.class,
         BulkController.class,

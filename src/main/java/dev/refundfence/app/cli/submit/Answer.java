@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param detail the problem's words; null as above
  */
 public record Answer(
-        What what, @Nullable String code, @Nullable String detail) {
+        Status what, @Nullable String code, @Nullable String detail) {
 
     /** The four ways in which a line ends. */
-    public enum What {
+    public enum Status {
         /** Taken in, for the first time. */
         ACCEPTED,
         /** Taken in before. */
@@ -35,7 +35,7 @@ public record Answer(
         }
     }
 
-    static Answer of(What what) {
+    static Answer of(Status what) {
         return new Answer(what, null, null);
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.cli.submit.Lines.CsvLines;
+import dev.refundfence.app.cli.submit.Lines.JsonLines;
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.TextFiles;
 import java.io.BufferedReader;
@@ -8,6 +10,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import org.springframework.util.FileCopyUtils;
 
 /** What is to be sent, to be read as often as needed. */
@@ -98,5 +103,46 @@ public final class InputFile {
                     (copied ? "standard input" : path.toString()) + ": " + TextFiles.WRONG_ENCODING);
         }
         return text;
+    }
+
+    /**
+     * What one look at all bytes of a file tells.
+     *
+     * @param sha256 in lower-case hex; tells the content from any other
+     * @param lineEnds how many lines end in it: roughly how much there is to read
+     */
+    public record Fingerprint(String sha256, long lineEnds) {
+
+        private static final int CHUNK = 64 * 1024;
+
+        /** Reads the file once. Refuses what is no file with an {@link IllegalArgumentException}. */
+        public static Fingerprint of(Path file) throws IOException {
+            if (!Files.isRegularFile(file)) {
+                throw new IllegalArgumentException(file + " is no file; what comes through a pipe is read with -");
+            }
+            if (!Files.isReadable(file)) {
+                throw new IllegalArgumentException(file + " cannot be read; check its permissions");
+            }
+            MessageDigest digest = digest();
+            long lineEnds = 0;
+            byte[] chunk = new byte[CHUNK];
+            try (InputStream bytes = Files.newInputStream(file)) {
+                for (int length = bytes.read(chunk); length >= 0; length = bytes.read(chunk)) {
+                    digest.update(chunk, 0, length);
+                    for (int i = 0; i < length; i++) {
+                        lineEnds += chunk[i] == '\n' ? 1 : 0;
+                    }
+                }
+            }
+            return new Fingerprint(HexFormat.of().formatHex(digest.digest()), lineEnds);
+        }
+
+        private static MessageDigest digest() {
+            try {
+                return MessageDigest.getInstance("SHA-256");
+            } catch (NoSuchAlgorithmException impossible) {
+                throw new IllegalStateException("every Java platform has SHA-256", impossible);
+            }
+        }
     }
 }

@@ -1,7 +1,24 @@
 package dev.refundfence.app.cli.submit;
 
+import dev.refundfence.app.cli.submit.Order.PaymentLine;
+import dev.refundfence.app.cli.submit.Order.RefundLine;
+import dev.refundfence.app.files.BoundedReader;
+import dev.refundfence.app.files.Columns;
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.http.StrictJson;
+import java.io.BufferedReader;
 import java.io.Closeable;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The lines of a file one after the other, so that a file may have any size. Used by one thread at a time. */
 interface Lines extends Closeable {
@@ -9,4 +26,123 @@ interface Lines extends Closeable {
     /** The next one that is not empty; null at the end, and after a line whose own end cannot be found. */
     @Nullable
     Line next();
+
+    /** The refunds or payments of a CSV file. */
+    final class CsvLines implements Lines {
+
+        private final CsvFile file;
+        private final Kind kind;
+
+        CsvLines(CsvFile file) {
+            this.file = file;
+            kind = Kind.ofHeader(file.header());
+        }
+
+        @Override
+        public @Nullable Line next() {
+            CsvRow row = file.next();
+            return row == null
+                    ? null
+                    : Line.read(row.number(), () -> kind.ofRow().apply(row));
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+
+    /** A JSON object a line (NDJSON). */
+    final class JsonLines implements Lines {
+
+        private final BoundedReader bounded;
+        private final BufferedReader reader;
+        private @Nullable Kind kind;
+        private long number;
+        private boolean broken;
+
+        JsonLines(Reader file) {
+            bounded = new BoundedReader(file);
+            reader = new BufferedReader(bounded);
+        }
+
+        @Override
+        public @Nullable Line next() {
+            try {
+                return broken ? null : read();
+            } catch (IOException unreadable) {
+                broken = true;
+                return new Line.Bad(number + 1, "" + unreadable.getMessage());
+            }
+        }
+
+        private @Nullable Line read() throws IOException {
+            for (String text = reader.readLine(); text != null; text = reader.readLine()) {
+                bounded.lineEnded();
+                number++;
+                if (!text.isBlank()) {
+                    return line(text);
+                }
+            }
+            return null;
+        }
+
+        private Line line(String text) {
+            if (TextFiles.isUndecodable(text)) {
+                return new Line.Bad(number, TextFiles.WRONG_ENCODING);
+            }
+            Kind known = kind == null ? Kind.ofJson(text) : kind;
+            kind = known;
+            return Line.read(number, () -> StrictJson.read(text.getBytes(StandardCharsets.UTF_8), known.type()));
+        }
+
+        @Override
+        public void close() throws IOException {
+            reader.close();
+        }
+    }
+
+    /**
+     * What the lines of a file are; all of one file are the same, because a payment must be known before its refunds.
+     *
+     * @param columns those of a CSV file
+     * @param type what a JSON line is read as
+     * @param ofRow what a CSV line is read as
+     */
+    record Kind(Columns columns, Class<? extends Order> type, Function<CsvRow, Order> ofRow) {
+
+        static final Kind REFUNDS = new Kind(
+                new Columns(List.of("operation_key", "payment_id", "amount_minor", "currency"), List.of("reason")),
+                RefundLine.class,
+                RefundLine::of);
+        static final Kind PAYMENTS = new Kind(
+                new Columns(
+                        List.of("payment_id", "provider", "provider_payment_id", "captured_minor", "currency"),
+                        List.of("provider_account")),
+                PaymentLine.class,
+                PaymentLine::of);
+
+        /** By the names in a CSV file's head, in any order. Refuses a head that is neither's with an {@link IllegalArgumentException}. */
+        static Kind ofHeader(List<String> header) {
+            boolean isPayments = !header.contains("operation_key")
+                    && (header.contains("captured_minor") || header.contains("provider_payment_id"));
+            Kind kind = isPayments ? PAYMENTS : REFUNDS;
+            List<String> faults = kind.columns.faults(header);
+            if (!faults.isEmpty()) {
+                throw new IllegalArgumentException(String.join("; ", faults) + ". The header must be " + REFUNDS.columns
+                        + " or " + PAYMENTS.columns);
+            }
+            return kind;
+        }
+
+        /** By the fields of a JSON line; a line that tells nothing is read as a refund, and found faulty as such. */
+        static Kind ofJson(String line) {
+            try {
+                JsonNode fields = JsonMapper.shared().readTree(line);
+                return fields.has("operation_key") || !fields.has("captured_minor") ? REFUNDS : PAYMENTS;
+            } catch (JacksonException broken) {
+                return REFUNDS;
+            }
+        }
+    }
 }

@@ -1,10 +1,17 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.refund.Money;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentOrders;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What one line of a file asks for. */
-sealed interface Order permits RefundLine, PaymentLine {
+sealed interface Order {
 
     /** The scope is the signature's; the rules want one, and any will do. */
     String ANY_SCOPE = "file";
@@ -24,4 +31,135 @@ sealed interface Order permits RefundLine, PaymentLine {
 
     /** The request, the same each time. */
     Call call();
+
+    /** A line that asks for a refund; the components are its fields in snake case. */
+    record RefundLine(
+            String operationKey,
+            String paymentId,
+            long amountMinor,
+            String currency,
+            @Nullable String reason,
+            @Nullable Integer priority,
+            @Nullable Map<String, String> metadata)
+            implements Order {
+
+        static RefundLine of(CsvRow row) {
+            return new RefundLine(
+                    row.text("operation_key"),
+                    row.text("payment_id"),
+                    row.whole("amount_minor"),
+                    row.text("currency"),
+                    row.optional("reason"),
+                    null,
+                    null);
+        }
+
+        private record Body(
+                String paymentId,
+                long amountMinor,
+                String currency,
+                @Nullable String reason,
+                @Nullable Integer priority,
+                @Nullable Map<String, String> metadata) {}
+
+        @Override
+        public String key() {
+            return operationKey;
+        }
+
+        @Override
+        public String keyField() {
+            return "operation_key";
+        }
+
+        @Override
+        public String meaning() {
+            return paymentId + ' ' + amountMinor + ' ' + currency;
+        }
+
+        @Override
+        public @Nullable String fault() {
+            RefundOrder order = new RefundOrder(
+                    ANY_SCOPE, operationKey, paymentId, amountMinor, currency, reason, priority, metadata);
+            return switch (RefundOrders.parse(order)) {
+                // The intake would say it too, but only after it had taken the lines before.
+                case RefundOrders.Parsed parsed ->
+                    amountMinor > 0 && amountMinor <= Money.MAX_MINOR
+                            ? null
+                            : "amount_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + amountMinor;
+                case RefundOrders.Refused refused -> refused.message();
+            };
+        }
+
+        @Override
+        public Call call() {
+            return new Call(
+                    "POST",
+                    "/v1/refunds",
+                    operationKey,
+                    Json.write(new Body(paymentId, amountMinor, currency, reason, priority, metadata)));
+        }
+    }
+
+    /** A line that registers a payment; the components are its fields in snake case. */
+    record PaymentLine(
+            String paymentId,
+            String provider,
+            @Nullable String providerAccount,
+            String providerPaymentId,
+            long capturedMinor,
+            String currency)
+            implements Order {
+
+        static PaymentLine of(CsvRow row) {
+            return new PaymentLine(
+                    row.text("payment_id"),
+                    row.text("provider"),
+                    row.optional("provider_account"),
+                    row.text("provider_payment_id"),
+                    row.whole("captured_minor"),
+                    row.text("currency"));
+        }
+
+        private record Body(
+                String provider,
+                @Nullable String providerAccount,
+                String providerPaymentId,
+                long capturedMinor,
+                String currency) {}
+
+        @Override
+        public String key() {
+            return paymentId;
+        }
+
+        @Override
+        public String keyField() {
+            return "payment_id";
+        }
+
+        @Override
+        public String meaning() {
+            return provider + ' ' + providerAccount + ' ' + providerPaymentId + ' ' + capturedMinor + ' ' + currency;
+        }
+
+        @Override
+        public @Nullable String fault() {
+            PaymentOrder order = new PaymentOrder(
+                    ANY_SCOPE, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency);
+            return switch (PaymentOrders.parse(order)) {
+                case PaymentOrders.Parsed parsed -> null;
+                case PaymentOrders.Refused refused -> refused.message();
+            };
+        }
+
+        @Override
+        public Call call() {
+            return new Call(
+                    "PUT",
+                    "/v1/payments/" + Call.part(paymentId),
+                    null,
+                    Json.write(new Body(provider, providerAccount, providerPaymentId, capturedMinor, currency)));
+        }
+    }
 }

@@ -4,6 +4,8 @@ import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
+import dev.refundfence.app.cli.submit.Order.RefundLine;
+import dev.refundfence.app.cli.submit.Sender.Verdict;
 import dev.refundfence.services.ServiceMissingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,7 +82,7 @@ public final class Outcomes {
         if (reply.code().equals("not_found") && !reply.detail().startsWith("nothing is served")) {
             return new Outcome(line, order.key(), "not_accepted", refusals.get(line), null);
         }
-        if (!reply.isGood() || !Heard.isAbout(reply, order)) {
+        if (!reply.isGood() || !Verdict.isAbout(reply, order)) {
             throw new RefusedException("status " + reply.status() + " " + reply.code() + " about line " + line
                     + "; check REFUNDS_URL, REFUNDS_CLIENT and REFUNDS_SECRET");
         }

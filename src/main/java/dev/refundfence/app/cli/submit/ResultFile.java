@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli.submit;
 
-import dev.refundfence.app.cli.submit.Answer.What;
+import dev.refundfence.app.cli.submit.Answer.Status;
 import dev.refundfence.app.files.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -163,7 +163,7 @@ public final class ResultFile implements AutoCloseable {
     }
 
     private void readTaken(Result result, Tally earlier) {
-        What what = What.valueOf(result.answer().toUpperCase(Locale.ROOT));
+        Status what = Status.valueOf(result.answer().toUpperCase(Locale.ROOT));
         // A refusal may end, because a payment was registered since: such lines are asked again.
         if (what.isTaken() && !isTaken(result.line())) {
             taken.set((int) result.line());

@@ -18,22 +18,21 @@ public final class Submission {
     private final InputFile input;
     private final ResultFile results;
     private final Connection connection;
-    private final Manner manner;
+    private final int atOnce;
+    private final Duration patience;
 
     /**
-     * How to send.
+     * Prepares to send the lines that {@code results} does not record as accepted.
      *
-     * @param atOnce how many requests at the same time
-     * @param patience how long to ask for one line
+     * @param atOnce number of concurrent requests
+     * @param patience how long to retry one line
      */
-    public record Manner(int atOnce, Duration patience) {}
-
-    /** Sends what {@code results} does not know as taken. */
-    public Submission(InputFile input, ResultFile results, Connection connection, Manner manner) {
+    public Submission(InputFile input, ResultFile results, Connection connection, int atOnce, Duration patience) {
         this.input = input;
         this.results = results;
         this.connection = connection;
-        this.manner = manner;
+        this.atOnce = atOnce;
+        this.patience = patience;
     }
 
     /**
@@ -45,11 +44,11 @@ public final class Submission {
      */
     public void run(Stop stop, Tally tally, Bar bar) throws IOException {
         try (Lines lines = input.lines();
-                ExecutorService senders = Executors.newFixedThreadPool(manner.atOnce())) {
-            Sender sender = new Sender(connection, manner.patience(), stop, bar::say);
+                ExecutorService senders = Executors.newFixedThreadPool(atOnce)) {
+            Sender sender = new Sender(connection, patience, stop, bar::say);
             Sending sending = new Sending(lines, sender, stop);
             List<Future<?>> all = Stream.<Future<?>>generate(() -> senders.submit(() -> sending.work(tally, bar)))
-                    .limit(manner.atOnce())
+                    .limit(atOnce)
                     .toList();
             for (Future<?> one : all) {
                 await(one);

@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli.submit;
 
-import dev.refundfence.app.cli.submit.Answer.What;
+import dev.refundfence.app.cli.submit.Answer.Status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ public final class Tally {
     private final Map<Row, Long> lines = new TreeMap<>(
             Comparator.comparing(Row::what).thenComparing(Row::code, Comparator.nullsFirst(Comparator.naturalOrder())));
 
-    private record Row(What what, @Nullable String code) {}
+    private record Row(Status what, @Nullable String code) {}
 
     /**
      * One sum.

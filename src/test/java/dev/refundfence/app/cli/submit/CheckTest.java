@@ -3,6 +3,8 @@ package dev.refundfence.app.cli.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.app.cli.submit.Check.SeenKeys;
+import dev.refundfence.app.cli.submit.Order.RefundLine;
 import dev.refundfence.app.files.BoundedReader;
 import dev.refundfence.http.RequestReader;
 import java.io.ByteArrayInputStream;

@@ -3,7 +3,8 @@ package dev.refundfence.app.cli.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.cli.submit.Answer.What;
+import dev.refundfence.app.cli.submit.Answer.Status;
+import dev.refundfence.app.cli.submit.Order.RefundLine;
 import dev.refundfence.app.cli.submit.ResultFile.Head;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class ResultFileTest {
         Files.writeString(path, "{\"line\":4,\"ke{\"line\":5}\n", StandardOpenOption.APPEND);
 
         try (ResultFile again = ResultFile.open(path, HEAD, false, new Tally())) {
-            again.add(line(6), Answer.of(What.REPLAYED));
+            again.add(line(6), Answer.of(Status.REPLAYED));
         }
         try (ResultFile again = ResultFile.open(path, HEAD, false, new Tally())) {
             assertThat(again.isTaken(2)).isTrue();
@@ -104,8 +105,8 @@ class ResultFileTest {
     private Path written() throws IOException {
         Path path = folder.resolve("results");
         try (ResultFile results = ResultFile.open(path, HEAD, false, new Tally())) {
-            results.add(line(2), Answer.of(What.ACCEPTED));
-            results.add(line(3), new Answer(What.REFUSED, "payment_unknown", "there is no such payment"));
+            results.add(line(2), Answer.of(Status.ACCEPTED));
+            results.add(line(3), new Answer(Status.REFUSED, "payment_unknown", "there is no such payment"));
         }
         return path;
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How operators switch providers, who may, and what is refused. */
 @Tag("service")
-class ProvidersDeskTest {
+class ProvidersApiTest {
 
     private static final String LEDGER = "/operator/v1/providers/ledger";
 

@@ -9,20 +9,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The review desk, as an operator's client. */
-final class DeskClient {
+final class OperatorClient {
 
     private static final String DESK = "/operator/v1";
 
     private final Connection connection;
 
-    DeskClient(OperatorLogin login) {
+    OperatorClient(OperatorLogin login) {
         connection = new Connection(
                 login.url(),
                 new BasicAuthenticationInterceptor(login.name(), login.password(), StandardCharsets.UTF_8));
     }
 
-    static DeskClient ofEnvironment() {
-        return new DeskClient(OperatorLogin.find(System.getenv(), StackFolder.path()));
+    static OperatorClient ofEnvironment() {
+        return new OperatorClient(OperatorLogin.find(System.getenv(), StackFolder.path()));
     }
 
     JsonNode get(String path) {

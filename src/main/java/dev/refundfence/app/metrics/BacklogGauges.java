@@ -30,9 +30,9 @@ import org.springframework.stereotype.Component;
  * numbers and no others. They are gone then, because an old number looks like a good one.
  */
 @Component
-class OpenGauges {
+class BacklogGauges {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OpenGauges.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BacklogGauges.class);
 
     private final Supplier<Backlog> numbers;
     private final MeterRegistry registry;
@@ -41,11 +41,11 @@ class OpenGauges {
     private final AtomicInteger databaseUp;
 
     @Autowired
-    OpenGauges(Transactions transactions, MeterRegistry registry) {
+    BacklogGauges(Transactions transactions, MeterRegistry registry) {
         this(new BacklogCounts(transactions)::read, registry);
     }
 
-    OpenGauges(Supplier<Backlog> numbers, MeterRegistry registry) {
+    BacklogGauges(Supplier<Backlog> numbers, MeterRegistry registry) {
         this.numbers = numbers;
         this.registry = registry;
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
@@ -66,7 +66,7 @@ class OpenGauges {
     }
 
     private void show(Backlog open) {
-        show("refund.jobs.open", open.jobs().stream().map(OpenGauges::row).toList());
+        show("refund.jobs.open", open.jobs().stream().map(BacklogGauges::row).toList());
         show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         show("refund.provider.paused", rows("provider", paused(open)));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
+import dev.refundfence.app.cli.submit.Order.RefundLine;
+import dev.refundfence.app.cli.submit.Sender.Verdict;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -14,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpHeaders;
 
-class HeardTest {
+class VerdictTest {
 
     private static final Order ORDER = new RefundLine("r-1", "pay-1", 5, "EUR", null, null, null);
 
@@ -36,9 +38,9 @@ class HeardTest {
     void each_status_means_one_thing(int status, String code, String meaning) {
         String body = code == null ? "{\"operation_key\": \"r-1\"}" : "{\"code\": \"" + code + "\"}";
 
-        String heard = switch (Heard.of(reply(status, body, null), ORDER)) {
-            case Heard.Certain certain -> certain.answer().what().word();
-            case Heard.Again again -> "again";
+        String heard = switch (Verdict.of(reply(status, body, null), ORDER)) {
+            case Verdict.Final certain -> certain.answer().what().word();
+            case Verdict.Retry again -> "again";
         };
 
         assertThat(heard).isEqualTo(meaning);
@@ -54,7 +56,7 @@ class HeardTest {
         "401, {\"code\": \"signature_invalid\"}"
     })
     void what_cannot_be_the_answer_to_this_line_ends_the_run(int status, String body) {
-        assertThatThrownBy(() -> Heard.of(reply(status, body, null), ORDER)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> Verdict.of(reply(status, body, null), ORDER)).isInstanceOf(RefusedException.class);
     }
 
     @Test
@@ -69,7 +71,7 @@ class HeardTest {
     }
 
     private static Duration retryAfter(String header) {
-        return ((Heard.Again) Heard.of(reply(503, "", header), ORDER)).retryAfter();
+        return ((Verdict.Retry) Verdict.of(reply(503, "", header), ORDER)).retryAfter();
     }
 
     private static Reply reply(int status, String body, String retryAfter) {

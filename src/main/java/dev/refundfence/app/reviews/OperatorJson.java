@@ -4,13 +4,13 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the desk shows: names in snake case, and every field there, also one that says nothing. */
-final class DeskJson {
+final class OperatorJson {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .build();
 
-    private DeskJson() {}
+    private OperatorJson() {}
 
     static String write(Object value) {
         return JSON.writeValueAsString(value);

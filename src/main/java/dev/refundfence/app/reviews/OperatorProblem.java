@@ -4,7 +4,7 @@ import dev.refundfence.http.ProblemCode;
 import java.util.Locale;
 
 /** What the desk refuses beside what any call may meet. The code is stable, the words are for people; docs/reviews.md lists them. */
-enum DeskProblem implements ProblemCode {
+enum OperatorProblem implements ProblemCode {
     HTTPS_REQUIRED(403, "HTTPS required"),
     ORIGIN_FOREIGN(403, "Foreign origin"),
     TOO_MANY_LOGINS(429, "Too many logins"),
@@ -29,13 +29,13 @@ enum DeskProblem implements ProblemCode {
     private final int status;
     private final String title;
 
-    DeskProblem(int status, String title) {
+    OperatorProblem(int status, String title) {
         this.status = status;
         this.title = title;
     }
 
     /** What is wrong with a text that a person must give: {@code evidence} or {@code reason}. */
-    static DeskProblem of(String field, String fault) {
+    static OperatorProblem of(String field, String fault) {
         return valueOf((field + "_" + fault).toUpperCase(Locale.ROOT));
     }
 

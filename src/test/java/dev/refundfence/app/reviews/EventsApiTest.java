@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What operators see of events that did not arrive, and who may have them sent once more. */
 @Tag("service")
-class EventsDeskTest {
+class EventsApiTest {
 
     private static final String REDRIVE = "/operator/v1/events/redrive";
 

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 
 /** What no route of the desk takes, over real HTTP. */
 @Tag("service")
-class DeskAccessTest {
+class OperatorAccessTest {
 
     private static ReviewApiFixture house;
 

@@ -3,7 +3,10 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.reviews.ReviewService.FourEyes;
+import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
@@ -13,8 +16,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -38,7 +44,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Who gets to the desk, and as what. Everything outside of {@code /operator/v1} stays as it is. */
 @Configuration(proxyBeanMethods = false)
-class DeskConfiguration implements WebMvcConfigurer {
+class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
@@ -99,11 +105,11 @@ class DeskConfiguration implements WebMvcConfigurer {
                         .hasAnyAuthority("viewer", "reviewer", "approver")
                         .anyRequest()
                         .denyAll())
-                .httpBasic(basic -> basic.authenticationDetailsSource(DeskConfiguration::address)
+                .httpBasic(basic -> basic.authenticationDetailsSource(OperatorApiConfiguration::address)
                         .authenticationEntryPoint((request, response, refused) -> refuseLogin(response, refused)))
                 .exceptionHandling(refusals -> refusals.accessDeniedHandler((request, response, refused) -> write(
                         response,
-                        DeskProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
+                        OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
                                 + List.of("viewer", "reviewer", "approver")))))
                 .build();
     }
@@ -118,11 +124,11 @@ class DeskConfiguration implements WebMvcConfigurer {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
             write(
                     response,
-                    DeskProblem.TOO_MANY_LOGINS.with(
+                    OperatorProblem.TOO_MANY_LOGINS.with(
                             "too many logins failed or are waiting; try again after Retry-After seconds"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
-            write(response, DeskProblem.CREDENTIALS_INVALID.with("give an operator's name and password"));
+            write(response, OperatorProblem.CREDENTIALS_INVALID.with("give an operator's name and password"));
         }
     }
 
@@ -141,6 +147,57 @@ class DeskConfiguration implements WebMvcConfigurer {
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
-        response.getWriter().write(DeskJson.write(problem));
+        response.getWriter().write(OperatorJson.write(problem));
+    }
+
+    /**
+     * What every request to the desk must obey, whatever its route. A browser that has logged in adds the password to requests that other
+     * sites make (CSRF), so the password alone does not show that the operator wants it. Each rule answers null if it is obeyed.
+     */
+    private static final class RequestRules {
+
+        // "none": the user typed the address. "same-site" includes other ports and subdomains.
+        private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
+
+        private RequestRules() {}
+
+        static @Nullable Problem encrypted(HttpServletRequest request) {
+            InetAddress from = address(request);
+            // Tomcat removes the header of a proxy that it trusts. With one left, the sender is elsewhere.
+            boolean isForwarded =
+                    request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
+            return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
+                    ? null
+                    : OperatorProblem.HTTPS_REQUIRED.with("passwords are taken only over https or from this machine;"
+                            + " behind a TLS proxy set server.forward-headers-strategy=native (docs/security.md)");
+        }
+
+        static @Nullable Problem sameOrigin(HttpServletRequest request) {
+            String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
+            boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+                    && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
+                            .allMatch(own::equalsIgnoreCase);
+            return isOwn
+                    ? null
+                    : OperatorProblem.ORIGIN_FOREIGN.with("the desk takes no requests from pages of other sites");
+        }
+
+        /** For browsers that name no origin: no form can send this media type, and a script of another site must ask first. */
+        static @Nullable Problem changesAreJson(HttpServletRequest request) {
+            return request.getMethod().equals("GET") || RequestReader.isJson(request.getContentType())
+                    ? null
+                    : CallProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
+        }
+
+        /** Where the request comes from; null if a proxy's header names no IP address. Never asks DNS. */
+        static @Nullable InetAddress address(HttpServletRequest request) {
+            String text = request.getRemoteAddr();
+            try {
+                // In brackets only an IPv6 literal is taken, and ::ffff:a.b.c.d is read as IPv4.
+                return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
+            } catch (UnknownHostException noLiteral) {
+                return null;
+            }
+        }
     }
 }

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 
 /** What is open shows as the database says, and not at all while nobody can ask it. */
 @Tag("service")
-class OpenGaugesTest {
+class BacklogGaugesTest {
 
     private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
     private static final EvidenceInbox.EvidenceSource LEDGER =
             new EvidenceInbox.EvidenceSource("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
-    private final OpenGauges gauges = new OpenGauges(scene.transactions, scene.registry);
+    private final BacklogGauges gauges = new BacklogGauges(scene.transactions, scene.registry);
 
     /** {@code tags}: a name and a value, as often as needed. */
     private double value(String name, String... tags) {

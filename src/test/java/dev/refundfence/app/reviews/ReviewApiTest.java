@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every refusal and every resolution of the desk, over HTTP and on a real database, while Temporal is away. */
 @Tag("service")
-class DeskTest {
+class ReviewApiTest {
 
     private static final String ID = "\"provider_refund_id\":\"pr-%s\"";
 

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A page of what the desk lists, and how one is asked for. {@code nextCursor} is null on the last one. */
-record DeskPage<T>(List<T> items, @Nullable String nextCursor) {
+record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
 
     /** {@code limit}: the longest page that was asked for; {@code cursor}: names the place of an item. */
-    static <T> DeskPage<T> of(List<T> items, int limit, Function<T, String> cursor) {
-        return new DeskPage<>(items, items.size() < limit ? null : cursor.apply(items.getLast()));
+    static <T> OperatorPage<T> of(List<T> items, int limit, Function<T, String> cursor) {
+        return new OperatorPage<>(items, items.size() < limit ? null : cursor.apply(items.getLast()));
     }
 
     static int limit(String text) {
