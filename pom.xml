@@ -27,6 +27,7 @@
   <modules>
     <module>services</module>
     <module>signature</module>
+    <module>sql</module>
     <module>http</module>
     <module>workflows</module>
     <module>activities</module>
@@ -77,6 +78,7 @@
     <dependencies>
       <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>

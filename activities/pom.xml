@@ -17,6 +17,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <!-- Signs what is sent to the ledger. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <!-- Transactions and their exceptions. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- Verifies the ledger's webhooks: the convention's own library. It needs no other. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
     <!-- Makes the requests to Stripe and verifies its webhooks: its own library, pinned to one version of its API. -->

@@ -15,6 +15,8 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Who calls: signed requests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
+    <!-- The table of used nonces, which NoncePruning keeps small. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- Signs webhooks: the convention's own library, so that a receiver verifies with its counterpart in any language. It needs no other. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
     <!-- HTTP: Spring MVC, and the servlet types under it. -->

@@ -16,6 +16,8 @@
     <!-- Who calls, by signed requests, and how calls are read and documented. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
+    <!-- Transactions, their exceptions, and the table of used nonces. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- HTTP: Spring MVC on the embedded Tomcat. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- The servlet types, and the valve that lets a fault close a connection without an answer. -->

@@ -18,6 +18,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
     <!-- Takes signed calls and sends webhooks as the ledger does. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
+    <!-- Transactions, their exceptions, and the table of used nonces. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- Signs requests to the ledger. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <!-- Brings up databases, Temporal servers and child processes for `up` and `demo`. -->

@@ -1,7 +1,7 @@
 package dev.refundfence.app;
 
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.ServerIdentity.DatabaseName;
 import io.grpc.Status;
 import io.temporal.client.WorkflowOptions;

@@ -1,8 +1,8 @@
 package dev.refundfence.app;
 
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.ServerIdentity;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.refundfence.app;
 
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls;
 import io.grpc.StatusRuntimeException;

@@ -1,7 +1,7 @@
 package dev.refundfence.app;
 
 import dev.refundfence.activity.ProviderCall;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.RateLimitedClaims;
 import io.temporal.worker.WorkerFactory;

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.FailureTypes;
 import io.temporal.activity.Activity;
 import io.temporal.failure.ApplicationFailure;

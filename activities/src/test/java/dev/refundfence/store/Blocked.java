@@ -26,7 +26,7 @@ final class Blocked {
                 locked.await();
                 return call.call();
             });
-            store.transactions.run(sql -> {
+            store.transactions.write(sql -> {
                 sql.selectFrom(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.eq(jobId))
                         .forUpdate()

@@ -150,7 +150,7 @@ class CallTest {
         assumeFalse(store.server.isMariaDb(), "MariaDB has no identity; see MariaDbTest");
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        store.transactions.run(sql -> sql.insertInto(DATABASE_IDENTITY)
+        store.transactions.write(sql -> sql.insertInto(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.ID, 1)
                 .set(DATABASE_IDENTITY.SERVER_UUID, "another")
                 .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.MysqlLine.Cut;
 import dev.refundfence.store.Operation.Question;
-import dev.refundfence.store.database.CommitUnknownException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

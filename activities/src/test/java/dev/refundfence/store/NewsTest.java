@@ -2,10 +2,10 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.MetricEvent.Swept;
 import dev.refundfence.store.database.MetricEvent.TakenOver;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +35,14 @@ class NewsTest {
         List<MetricEvent> heard = new ArrayList<>();
         Transactions transactions = new Transactions(store.pool, heard::add);
 
-        transactions.end(sql -> {
-            Transactions.tellOnceCommitted(sql, new TakenOver());
+        transactions.run(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
             return TransactionResult.rollBack("no");
         });
         assertThat(heard).isEmpty();
 
-        List<MetricEvent> heardInside = transactions.run(sql -> {
-            Transactions.tellOnceCommitted(sql, new TakenOver());
+        List<MetricEvent> heardInside = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
             return List.copyOf(heard);
         });
         assertThat(heardInside).isEmpty();
@@ -55,11 +55,11 @@ class NewsTest {
             throw new IllegalStateException("the numbers are broken");
         });
 
-        String answer = transactions.run(sql -> {
-            Transactions.tellOnceCommitted(sql, new TakenOver());
+        String answer = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
             return "done";
         });
-        transactions.tell(new Swept());
+        transactions.report(new Swept());
 
         assertThat(answer).isEqualTo("done");
     }

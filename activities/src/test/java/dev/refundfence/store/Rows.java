@@ -174,7 +174,7 @@ public final class Rows {
     }
 
     public void pauseSends(String reason) {
-        transactions.run(sql -> sql.execute(
+        transactions.write(sql -> sql.execute(
                 "INSERT INTO provider_switches (provider, sends_paused, pause_reason, changed_by, changed_at)"
                         + " VALUES (?, TRUE, ?, 'test', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE sends_paused = TRUE, pause_reason = ?",
@@ -188,6 +188,6 @@ public final class Rows {
     }
 
     void execute(String statement) {
-        transactions.run(sql -> sql.execute(statement));
+        transactions.write(sql -> sql.execute(statement));
     }
 }

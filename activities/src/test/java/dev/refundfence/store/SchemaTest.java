@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.DatabaseChecks;
-import dev.refundfence.store.database.DatabaseFailedException;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;

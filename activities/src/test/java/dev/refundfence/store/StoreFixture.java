@@ -318,7 +318,7 @@ public final class StoreFixture implements AutoCloseable {
 
     /** An event of the provider about that refund, which takes effect as a webhook does. Answers its id. */
     public long told(long jobId, ProviderOutcome outcome, boolean verified) {
-        return transactions.run(sql -> {
+        return transactions.write(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, jobId);
             long id = ObservationLog.append(
                     sql,

@@ -131,7 +131,7 @@ class SweepTest {
     void row_that_somebody_is_writing_is_passed_over() {
         long written = due("1 HOUR");
         long free = due("1 HOUR");
-        List<RefundKey> found = store.transactions.run(sql -> {
+        List<RefundKey> found = store.transactions.write(sql -> {
             LockedRefund.lock(sql, written);
             return swept(10);
         });

@@ -195,7 +195,7 @@ class SwitchTest {
     }
 
     private static List<?> free() {
-        return store.transactions.run(sql -> sql.fetch("SELECT id FROM database_identity FOR UPDATE SKIP LOCKED"));
+        return store.transactions.write(sql -> sql.fetch("SELECT id FROM database_identity FOR UPDATE SKIP LOCKED"));
     }
 
     private static CancelAnswer cancel(long job) {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DatabaseFailedException;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.SessionRules;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments;
 import java.lang.reflect.InvocationHandler;
@@ -56,7 +56,7 @@ class TransactionTest {
     @Test
     void defect_in_the_middle_leaves_nothing_behind() {
         String payment = store.payment();
-        assertThatThrownBy(() -> store.transactions.run(sql -> {
+        assertThatThrownBy(() -> store.transactions.write(sql -> {
                     reserve(sql, payment, 1);
                     throw new IllegalStateException("a defect");
                 }))
@@ -67,7 +67,7 @@ class TransactionTest {
     @Test
     void answer_that_rolls_back_undoes_what_was_written_before_it() {
         String payment = store.payment();
-        String answer = store.transactions.end(sql -> {
+        String answer = store.transactions.run(sql -> {
             reserve(sql, payment, 1);
             return TransactionResult.rollBack("no");
         });
@@ -89,9 +89,9 @@ class TransactionTest {
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 1)) {
             Transactions transactions = new Transactions(pool);
             transactions.read(sql -> sql.execute("SET SESSION TRANSACTION READ ONLY"));
-            assertThatThrownBy(() -> transactions.run(sql -> reserve(sql, payment, 1)))
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
                     .isInstanceOf(DatabaseFailedException.class);
-            int rows = transactions.run(sql -> reserve(sql, payment, 1));
+            int rows = transactions.write(sql -> reserve(sql, payment, 1));
             assertThat(rows).as("rows written over a new connection").isEqualTo(1);
         }
     }
@@ -100,7 +100,7 @@ class TransactionTest {
     void connection_that_cannot_be_given_back_does_not_make_a_commit_look_undone() {
         String payment = store.payment();
         Transactions transactions = new Transactions(failingToTakeBack(store.pool));
-        int rows = transactions.run(sql -> reserve(sql, payment, 1));
+        int rows = transactions.write(sql -> reserve(sql, payment, 1));
         assertThat(rows).isEqualTo(1);
         assertThat(reserved(payment)).isEqualTo(1);
     }
@@ -141,7 +141,7 @@ class TransactionTest {
 
     private static void crossing(String mine, String yours, CyclicBarrier bothHoldOne, AtomicInteger rounds) {
         boolean[] met = {false};
-        store.transactions.run(sql -> {
+        store.transactions.write(sql -> {
             rounds.incrementAndGet();
             reserve(sql, mine, 1);
             if (!met[0]) {
@@ -161,13 +161,13 @@ class TransactionTest {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             Future<?> waiting = thread.submit(() -> {
                 locked.await();
-                return store.transactions.run(sql -> {
+                return store.transactions.write(sql -> {
                     rounds.incrementAndGet();
                     secondRound.countDown();
                     return reserve(sql, payment, 1);
                 });
             });
-            store.transactions.run(sql -> {
+            store.transactions.write(sql -> {
                 reserve(sql, payment, 1);
                 locked.countDown();
                 return await(secondRound);
@@ -192,7 +192,7 @@ class TransactionTest {
             backup.execute(lock);
 
             transactions.beginRequest(writes);
-            assertThatThrownBy(() -> transactions.run(sql -> reserve(sql, payment, rounds.incrementAndGet())))
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, rounds.incrementAndGet())))
                     .hasMessageContaining("Lock wait timeout");
             transactions.beginRequest(reads);
 
@@ -216,7 +216,7 @@ class TransactionTest {
                     .isLessThan(Duration.ofMinutes(1));
             // Written through the binding and compared by the server itself.
             long job = store.accepted();
-            transactions.run(sql -> sql.update(REFUND_JOBS)
+            transactions.write(sql -> sql.update(REFUND_JOBS)
                     .set(REFUND_JOBS.SWEPT_AT, read)
                     .where(REFUND_JOBS.ID.eq(job))
                     .execute());
@@ -242,7 +242,7 @@ class TransactionTest {
         try (HikariDataSource pool = Databases.pool(login, "rules", 1)) {
             Transactions transactions = new Transactions(pool);
             String payment = store.payment();
-            int matched = transactions.run(sql -> reserve(sql, payment, 0));
+            int matched = transactions.write(sql -> reserve(sql, payment, 0));
             assertThat(matched).isEqualTo(1);
             assertThat(transactions.read(SessionRules::read).faults()).isEmpty();
         }

@@ -2,6 +2,7 @@ package dev.refundfence.ledger;
 
 import dev.refundfence.http.ClientRateLimit;
 import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -10,10 +11,10 @@ import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.book.Audit;
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.SeenNonces;
-import dev.refundfence.ledger.book.Transactions;
+import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
+import dev.refundfence.sql.SeenNonces;
 import java.time.Clock;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
@@ -34,27 +35,27 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 class LedgerConfiguration {
 
     @Bean
-    Transactions transactions(DataSource database) {
-        return new Transactions(database);
+    LedgerTransactions transactions(DataSource database) {
+        return new LedgerTransactions(database);
     }
 
     @Bean
-    Book book(Transactions transactions) {
+    Book book(LedgerTransactions transactions) {
         return new Book(transactions);
     }
 
     @Bean
-    Wallets wallets(Transactions transactions) {
+    Wallets wallets(LedgerTransactions transactions) {
         return new Wallets(transactions);
     }
 
     @Bean
-    Audit audit(Transactions transactions) {
+    Audit audit(LedgerTransactions transactions) {
         return new Audit(transactions);
     }
 
     @Bean
-    SeenNonces seenNonces(Transactions transactions) {
+    SeenNonces seenNonces(LedgerTransactions transactions) {
         return new SeenNonces(transactions);
     }
 
@@ -70,7 +71,7 @@ class LedgerConfiguration {
     }
 
     @Bean
-    WebhookEvents webhookEvents(Transactions transactions) {
+    WebhookEvents webhookEvents(LedgerTransactions transactions) {
         return new WebhookEvents(transactions);
     }
 

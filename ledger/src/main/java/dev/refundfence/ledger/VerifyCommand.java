@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
 import dev.refundfence.ledger.book.Audit;
-import dev.refundfence.ledger.book.Difference;
+import dev.refundfence.ledger.book.Audit.Difference;
 import java.io.PrintStream;
 import java.util.List;
 import org.springframework.boot.WebApplicationType;

@@ -2,7 +2,8 @@ package dev.refundfence.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.book.SeenNonces;
+import dev.refundfence.http.NoncePruning;
+import dev.refundfence.sql.SeenNonces;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -2,7 +2,7 @@ package dev.refundfence.ledger;
 
 import dev.refundfence.ledger.book.Audit;
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Transactions;
+import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
 import dev.refundfence.services.DatabaseServer;
@@ -111,8 +111,8 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return context.getBeansOfType(type).values();
     }
 
-    public Transactions transactions() {
-        return context.getBean(Transactions.class);
+    public LedgerTransactions transactions() {
+        return context.getBean(LedgerTransactions.class);
     }
 
     public Wallets wallets() {

@@ -2,7 +2,7 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.Backlog;
 import dev.refundfence.store.operations.Backlog.Jobs;

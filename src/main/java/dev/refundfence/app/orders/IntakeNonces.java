@@ -2,7 +2,7 @@ package dev.refundfence.app.orders;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.refundfence.http.Nonces;
-import dev.refundfence.store.database.SeenNonces;
+import dev.refundfence.sql.SeenNonces;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;

@@ -4,13 +4,14 @@ import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.DocumentedCalls;
 import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.store.database.SeenNonces;
+import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.review.RefundQueries;
@@ -68,7 +69,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
 
     @Bean
     NoncePruning noncePruning(SeenNonces nonces, RefundsProperties properties) {
-        return new NoncePruning(nonces, Nonces.kept(properties.signatureWindow()));
+        return new NoncePruning(nonces, properties.signatureWindow());
     }
 
     @Bean

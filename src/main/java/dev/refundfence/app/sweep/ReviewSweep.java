@@ -1,7 +1,7 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.client.WorkflowClient;

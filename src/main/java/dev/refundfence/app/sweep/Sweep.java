@@ -1,8 +1,8 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DatabaseFailedException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.OverdueRefunds.Overdue;
 import dev.refundfence.workflow.contract.RefundStarts;

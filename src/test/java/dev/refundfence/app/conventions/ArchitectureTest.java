@@ -144,7 +144,8 @@ class ArchitectureTest {
     void jooq_is_used_only_where_statements_are_written() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".store..", BASE + ".observation..", BASE + ".schema..")
+                .resideOutsideOfPackages(
+                        BASE + ".sql..", BASE + ".store..", BASE + ".observation..", BASE + ".schema..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.jooq..")

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 
+import dev.refundfence.sql.DuplicateKeyException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,7 @@ public final class DatabaseChecks {
 
     private String noted(String server) {
         try {
-            return transactions.run(sql -> {
+            return transactions.write(sql -> {
                 sql.insertInto(DATABASE_IDENTITY)
                         .set(DATABASE_IDENTITY.ID, ONLY_ROW)
                         .set(DATABASE_IDENTITY.SERVER_UUID, server)

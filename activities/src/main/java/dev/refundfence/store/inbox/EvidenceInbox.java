@@ -8,8 +8,8 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
@@ -72,7 +72,7 @@ public final class EvidenceInbox {
 
     private InboxAnswer store(Told told) {
         try {
-            return transactions.run(sql -> insert(sql, told));
+            return transactions.write(sql -> insert(sql, told));
         } catch (DuplicateKeyException seen) {
             return new InboxAnswer.SeenBefore();
         }
@@ -126,7 +126,7 @@ public final class EvidenceInbox {
     private static long append(DSLContext sql, Told told, Reading reading) {
         EvidenceSource teller = told.teller();
         boolean verified = teller.isProof() && reading.jobId() != null;
-        Transactions.tellOnceCommitted(sql, new MetricEvent.Observed(told.kind(), reading.jobId() != null));
+        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(told.kind(), reading.jobId() != null));
         return ObservationLog.append(
                 sql,
                 new NewObservation(

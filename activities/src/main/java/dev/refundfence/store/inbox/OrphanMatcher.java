@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockedRefund;
@@ -82,7 +82,7 @@ public record OrphanMatcher(long observationId, long jobId, String byWhat) {
     /** Whether it was stored by this call; false if another instance was faster. */
     public boolean isStored(Transactions transactions) {
         try {
-            return transactions.run(sql -> {
+            return transactions.write(sql -> {
                 LockedRefund refund = LockedRefund.lock(sql, jobId);
                 sql.insertInto(OBSERVATION_MATCHES)
                         .set(OBSERVATION_MATCHES.OBSERVATION_ID, observationId)

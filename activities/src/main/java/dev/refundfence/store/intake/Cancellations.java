@@ -11,8 +11,8 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.EvidenceRule;
@@ -32,7 +32,7 @@ public final class Cancellations {
 
     /** Cancels the refund if it is ready and no send of it was ever begun. May be repeated, also after a {@link CommitUnknownException}. */
     public CancelAnswer cancel(RefundKey key) {
-        return transactions.end(sql -> {
+        return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());

@@ -18,12 +18,12 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Transitions;
@@ -83,7 +83,7 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        transactions.tell(new MetricEvent.Asked(answer));
+        transactions.report(new MetricEvent.Asked(answer));
         return answer;
     }
 
@@ -94,7 +94,7 @@ public final class RefundIntake {
             return stored;
         }
         LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
-        transactions.tell(new MetricEvent.Asked(refusal));
+        transactions.report(new MetricEvent.Asked(refusal));
         return refusal;
     }
 
@@ -124,9 +124,9 @@ public final class RefundIntake {
 
     private AcceptAnswer storeOrRefuse(RefundRequest request) {
         try {
-            return transactions.end(sql -> store(sql, request, null));
+            return transactions.run(sql -> store(sql, request, null));
         } catch (Balances.NotReservedException refused) {
-            return transactions.end(sql -> store(sql, request, refused.code));
+            return transactions.run(sql -> store(sql, request, refused.code));
         }
     }
 

@@ -10,10 +10,10 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ public final class Claims {
      * @param budget takes one call from that provider's budget, if it has one; runs under the row's lock, so it must not wait
      */
     public ClaimAnswer claim(RefundKey key, UUID claimId, Predicate<String> budget) {
-        return transactions.end(sql -> {
+        return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null) {
                 return TransactionResult.rollBack(new ClaimAnswer(Result.NOT_FOUND, null, null));
@@ -116,7 +116,7 @@ public final class Claims {
         boolean takeover = refund.holder() != null;
         if (takeover) {
             refund.endClaim(Cause.TAKEN_OVER.word());
-            Transactions.tellOnceCommitted(refund.sql, new MetricEvent.TakenOver());
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
         }
         row.setNextAction(action(refund).word());
         row.setAttempt(row.getAttempt() + 1);

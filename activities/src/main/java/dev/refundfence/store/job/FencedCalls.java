@@ -14,11 +14,11 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
@@ -66,7 +66,7 @@ public final class FencedCalls {
      * @throws IllegalStateException if the claim was given for the other kind of call
      */
     public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
-        BeginAnswer answer = transactions.end(sql -> {
+        BeginAnswer answer = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
                 return TransactionResult.rollBack(new Refused(Reason.SUPERSEDED));
@@ -96,7 +96,7 @@ public final class FencedCalls {
             }
             return TransactionResult.commit(refusal == null ? new Begun(refund.order()) : refusal);
         });
-        transactions.tell(new MetricEvent.CallAsked(answer));
+        transactions.report(new MetricEvent.CallAsked(answer));
         return answer;
     }
 
@@ -156,7 +156,7 @@ public final class FencedCalls {
 
     /** Counts a call that was made. Stores nothing. */
     public void made(CallOrder order, NextAction kind, ProviderOutcome outcome) {
-        transactions.tell(new MetricEvent.Called(order.provider(), kind, outcome));
+        transactions.report(new MetricEvent.Called(order.provider(), kind, outcome));
     }
 
     /** What became of a receipt. */
@@ -177,7 +177,7 @@ public final class FencedCalls {
      */
     public Stored store(CallResult receipt) {
         try {
-            return transactions.run(sql -> store(LockedRefund.lock(sql, receipt.key()), receipt));
+            return transactions.write(sql -> store(LockedRefund.lock(sql, receipt.key()), receipt));
         } catch (DuplicateKeyException seen) {
             return Stored.SEEN_BEFORE;
         }
@@ -218,7 +218,7 @@ public final class FencedCalls {
         var source = source(order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), receipt, false);
         var about = new NewObservation.About(null, null, order.providerKey().value(), null);
         try {
-            transactions.run(
+            transactions.write(
                     sql -> ObservationLog.append(sql, new NewObservation(source, about, receipt.outcome(), heard)));
         } catch (DuplicateKeyException seen) {
             LOG.debug("the receipt of {} was stored before", receipt.key());
@@ -243,9 +243,9 @@ public final class FencedCalls {
                         NewObservation.About.job(row.getId(), attempt, row.getProviderKey()),
                         receipt.outcome(),
                         heard));
-        Transactions.tellOnceCommitted(refund.sql, new MetricEvent.Observed(source.kind(), true));
+        Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
         if (late) {
-            Transactions.tellOnceCommitted(refund.sql, new MetricEvent.HeardLate());
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.HeardLate());
         }
         // A running holder's own answer needs no mark: the next write judges all evidence, and no send comes before it.
         if (late || refund.state().isClosed()) {

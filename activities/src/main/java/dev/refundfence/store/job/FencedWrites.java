@@ -19,11 +19,11 @@ import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.VerifyPolicy;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
@@ -71,7 +71,7 @@ public final class FencedWrites {
     public WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
         WriteAnswer answer;
         try {
-            answer = transactions.end(sql -> write(sql, fence, open, closed));
+            answer = transactions.run(sql -> write(sql, fence, open, closed));
         } catch (DuplicateKeyException taken) {
             if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
@@ -79,9 +79,9 @@ public final class FencedWrites {
             Decision review = new Decision.Review(
                     ReviewReason.AMBIGUOUS_LOOKUP,
                     Decision.Why.because("the provider's refund belongs to another refund already"));
-            answer = transactions.end(sql -> write(sql, fence, (refund, contract) -> review, closed));
+            answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review, closed));
         }
-        transactions.tell(new MetricEvent.WriteAsked(answer));
+        transactions.report(new MetricEvent.WriteAsked(answer));
         return answer;
     }
 

@@ -6,9 +6,9 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class RateLimitedClaims {
     }
 
     private ClaimAnswer counted(ClaimAnswer answer) {
-        transactions.tell(new MetricEvent.ClaimAsked(answer));
+        transactions.report(new MetricEvent.ClaimAsked(answer));
         return answer;
     }
 
@@ -145,7 +145,7 @@ public final class RateLimitedClaims {
                 if (stopping || System.nanoTime() - inDebtUntil < 0) {
                     return false;
                 }
-                long calls = transactions.end(this::draw);
+                long calls = transactions.run(this::draw);
                 allotment = new Allotment(new AtomicLong(calls - 1), System.nanoTime() + ALLOTMENT_LIFE.toNanos());
                 return calls > 0;
             } finally {
@@ -175,7 +175,7 @@ public final class RateLimitedClaims {
             do {
                 paying.lock();
                 try {
-                    wait = transactions.end(this::pay);
+                    wait = transactions.run(this::pay);
                 } finally {
                     paying.unlock();
                 }

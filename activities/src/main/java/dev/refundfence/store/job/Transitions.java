@@ -6,7 +6,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DuplicateKeyException;
+import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
@@ -130,7 +130,7 @@ public final class Transitions {
             RefundEvent.publish(sql, transition.event(), row, moved);
             if (from != null) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
-                Transactions.tellOnceCommitted(
+                Transactions.reportAfterCommit(
                         sql, new MetricEvent.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
             }
         }

@@ -8,8 +8,8 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.Orphans;
 import dev.refundfence.store.operations.Backlog.Jobs;

@@ -90,7 +90,7 @@ public final class OverdueRefunds {
 
     /** Notes for whoever counts that an overdue refund had no workflow run and got one. Stores nothing. */
     public void started() {
-        transactions.tell(new MetricEvent.Swept());
+        transactions.report(new MetricEvent.Swept());
     }
 
     /**
@@ -111,7 +111,7 @@ public final class OverdueRefunds {
     }
 
     private List<Overdue> mark(Function<DSLContext, List<Long>> page) {
-        return transactions.run(sql -> {
+        return transactions.write(sql -> {
             List<Long> ids = page.apply(sql);
             // Locked by primary key and without waiting: the page itself is read without locks, which would stop
             // claims.

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
 
 import dev.refundfence.schema.tables.records.ProviderSwitchesRecord;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControl.Change;
@@ -36,7 +36,7 @@ public final class ProviderControls {
 
     /** Changes what {@code change} names, and returns how the provider is switched then. */
     public ProviderControl change(String provider, Change change, By by) {
-        return transactions.run(sql -> change(sql, provider, change, by));
+        return transactions.write(sql -> change(sql, provider, change, by));
     }
 
     static ProviderControl change(DSLContext sql, String provider, Change change, By by) {
@@ -50,7 +50,7 @@ public final class ProviderControls {
      * @return whether they were not
      */
     public boolean pauseBecause(String reason, String provider) {
-        return transactions.end(sql -> pauseBecause(sql, reason, provider));
+        return transactions.run(sql -> pauseBecause(sql, reason, provider));
     }
 
     static TransactionResult<Boolean> pauseBecause(DSLContext sql, String reason, String provider) {

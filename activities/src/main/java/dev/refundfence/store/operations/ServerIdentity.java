@@ -10,9 +10,9 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControl.Change;
@@ -96,7 +96,7 @@ public final class ServerIdentity {
      */
     public boolean pauseIfNew(String provider) {
         // Under the lock: else a look from before the adoption would pause what an operator has just resumed.
-        return transactions.end(sql -> isNew(sql, lock(sql))
+        return transactions.run(sql -> isNew(sql, lock(sql))
                 ? ProviderControls.pauseBecause(sql, DATABASE_CHANGED, provider)
                 : TransactionResult.rollBack(false));
     }
@@ -133,7 +133,7 @@ public final class ServerIdentity {
      * @return how many refunds are looked up instead of sent
      */
     public int adopt(By by) {
-        transactions.run(ServerIdentity::doubt);
+        transactions.write(ServerIdentity::doubt);
         // The server takes writes, and a backlog may need longer than a request's time limits.
         transactions.endRequest();
         List<Long> waiting = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
@@ -145,9 +145,9 @@ public final class ServerIdentity {
         // once.
         for (int from = 0; from < waiting.size(); from += PAGE) {
             List<Long> page = waiting.subList(from, Math.min(from + PAGE, waiting.size()));
-            turned += transactions.run(sql -> askBeforeSending(sql, REFUND_JOBS.ID.in(page)));
+            turned += transactions.write(sql -> askBeforeSending(sql, REFUND_JOBS.ID.in(page)));
         }
-        return turned + transactions.run(sql -> adoptServer(sql, by));
+        return turned + transactions.write(sql -> adoptServer(sql, by));
     }
 
     // Before the others are turned: whoever is accepted from now on is looked up first anyway.

@@ -37,14 +37,14 @@ public final class Outbox {
     public List<OutgoingEvent> take(int atMost, Duration hold) {
         OutboxPage page;
         do {
-            page = transactions.run(sql -> OutboxPage.take(sql, atMost, hold));
+            page = transactions.write(sql -> OutboxPage.take(sql, atMost, hold));
         } while (page.taken().isEmpty() && !page.isLast());
         return page.taken();
     }
 
     /** It arrived, whoever else is trying it by now. The next one of its refund is due. */
     public void delivered(String eventId) {
-        transactions.run(sql -> {
+        transactions.write(sql -> {
             sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
@@ -58,7 +58,7 @@ public final class Outbox {
 
     /** It did not arrive and is due again later, unless somebody took it since or it arrived all the same. */
     public void later(Try failed, String trouble, Duration delay) {
-        transactions.run(sql -> sql.update(OUTBOX_EVENTS)
+        transactions.write(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
                 .set(OUTBOX_EVENTS.TROUBLE, trouble)
                 .where(isNewest(failed))
@@ -70,7 +70,7 @@ public final class Outbox {
      * due: what a receiver never took must not keep the rest from it.
      */
     public void dead(Try failed, String trouble) {
-        transactions.run(sql -> {
+        transactions.write(sql -> {
             int given = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
@@ -86,7 +86,7 @@ public final class Outbox {
         int all = 0;
         int page;
         do {
-            page = transactions.run(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+            page = transactions.write(sql -> sql.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(older.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(PAGE_OF_OLD_ONES)

@@ -43,7 +43,7 @@ public final class UndeliveredEvents {
      * @return how many were dead
      */
     public int redrive(List<String> eventIds, String operator, String reason) {
-        return transactions.run(sql -> sql.update(OUTBOX_EVENTS)
+        return transactions.write(sql -> sql.update(OUTBOX_EVENTS)
                 .setNull(OUTBOX_EVENTS.DEAD_AT)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.NOW)
                 .set(OUTBOX_EVENTS.TRIES, 0)

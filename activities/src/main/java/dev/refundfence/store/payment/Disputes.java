@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_DISPUTES;
 
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.Transactions;
 import org.jooq.DSLContext;
 
@@ -16,7 +16,7 @@ public final class Disputes {
     /** Returns whether a payment changed. */
     public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
         try {
-            return transactions.run(sql -> insert(sql, payment, dispute));
+            return transactions.write(sql -> insert(sql, payment, dispute));
         } catch (DuplicateKeyException toldBefore) {
             return false;
         }

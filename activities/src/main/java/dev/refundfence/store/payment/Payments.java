@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.database.DuplicateKeyException;
 import dev.refundfence.store.database.Transactions;
 import java.util.Optional;
 import org.jooq.DSLContext;
@@ -24,7 +24,7 @@ public final class Payments {
     /** Stores the payment, or says what its id already stands for. May be called again with the same payment. */
     public RegisterAnswer register(Payment payment) {
         try {
-            return transactions.run(sql -> insert(sql, payment));
+            return transactions.write(sql -> insert(sql, payment));
         } catch (DuplicateKeyException taken) {
             return find(payment.scope(), payment.paymentId())
                     .map(stored -> stored.payment().equals(payment)
@@ -58,7 +58,7 @@ public final class Payments {
      * empty if this caller has none of that id.
      */
     public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
-        return transactions.run(sql -> {
+        return transactions.write(sql -> {
             sql.update(PAYMENTS)
                     .set(PAYMENTS.DISPUTED, disputed)
                     .where(PAYMENTS.SCOPE.eq(scope.value()))

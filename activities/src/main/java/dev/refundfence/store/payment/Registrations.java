@@ -3,7 +3,7 @@ package dev.refundfence.store.payment;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.store.database.CommitUnknownException;
+import dev.refundfence.sql.CommitUnknownException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

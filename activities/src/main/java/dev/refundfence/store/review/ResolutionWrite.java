@@ -60,7 +60,7 @@ final class ResolutionWrite {
         if (cause == Cause.CONFIRM_SUCCEEDED
                 && refund.sql.fetchExists(
                         PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.EXCESS_MINOR.gt(0L))) {
-            Transactions.tellOnceCommitted(refund.sql, new MetricEvent.Exceeded());
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.Exceeded());
         }
     }
 
@@ -82,7 +82,7 @@ final class ResolutionWrite {
     private static void observe(DSLContext sql, ProposedResolution proposed, RefundJobsRecord job) {
         Proposal proposal = proposed.proposal();
         Money amount = proposal.moved() == null ? null : moved(proposal, job);
-        Transactions.tellOnceCommitted(sql, new MetricEvent.Observed("resolution", true));
+        Transactions.reportAfterCommit(sql, new MetricEvent.Observed("resolution", true));
         ObservationLog.append(
                 sql,
                 new NewObservation(

@@ -4,9 +4,9 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
-import dev.refundfence.store.database.CommitUnknownException;
-import dev.refundfence.store.database.DuplicateKeyException;
-import dev.refundfence.store.database.TransactionResult;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
@@ -44,7 +44,7 @@ public final class Resolutions {
      * until a newer one replaces it.
      */
     public ResolutionAnswer propose(Proposal proposal) {
-        return transactions.end(sql ->
+        return transactions.run(sql ->
                 ask(sql, proposal, (refund, stored) -> TransactionResult.commit(new AwaitingApproval(stored.id()))));
     }
 
@@ -52,7 +52,7 @@ public final class Resolutions {
     public ResolutionAnswer applyAlone(Proposal proposal) {
         return orAmbiguous(
                 proposal.moved(),
-                () -> transactions.end(sql -> ask(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
+                () -> transactions.run(sql -> ask(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
     }
 
     private TransactionResult<ResolutionAnswer> ask(
@@ -89,7 +89,7 @@ public final class Resolutions {
         // lock.
         return orAmbiguous(
                 ProposedResolution.of(row, RefundState.MANUAL_REVIEW).proposal().moved(),
-                () -> transactions.end(sql -> approveLocked(sql, id, row.getJobId(), approver)));
+                () -> transactions.run(sql -> approveLocked(sql, id, row.getJobId(), approver)));
     }
 
     private TransactionResult<ResolutionAnswer> approveLocked(DSLContext sql, long id, long jobId, String approver) {

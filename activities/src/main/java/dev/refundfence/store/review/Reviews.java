@@ -150,7 +150,7 @@ public final class Reviews {
 
     /** Takes these orphans off the list; the evidence stays. Passes over ids that are not on it, so it may be repeated. Returns how many were. */
     public int dismissOrphans(List<Long> ids, String operator, String reason) {
-        return transactions.run(sql -> Orphans.dismiss(sql, ids, operator, reason));
+        return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {

@@ -10,6 +10,7 @@ import static org.jooq.impl.DSL.when;
 
 import dev.refundfence.ledger.schema.tables.WalletTx;
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -36,23 +37,27 @@ public final class Audit {
     private static final Condition MOVES =
             WALLET_TX.STATUS.eq(OK).and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()));
 
-    private final Transactions transactions;
+    private final LedgerTransactions transactions;
 
-    public Audit(Transactions transactions) {
+    public Audit(LedgerTransactions transactions) {
         this.transactions = transactions;
     }
 
     /** Everything that does not add up; empty when the books are right. */
     public List<Difference> differences() {
-        return transactions.snapshot(sql -> Stream.of(
-                        balances(sql),
-                        refundedSums(sql),
-                        pendingSums(sql),
-                        settlements(sql),
-                        strayReferences(sql),
-                        strayEntries(sql))
-                .flatMap(List::stream)
-                .toList());
+        return transactions.read(sql -> {
+            // All statements must read one snapshot, or concurrent bookings would appear as differences.
+            sql.connection(connection -> connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ));
+            return Stream.of(
+                            balances(sql),
+                            refundedSums(sql),
+                            pendingSums(sql),
+                            settlements(sql),
+                            strayReferences(sql),
+                            strayEntries(sql))
+                    .flatMap(List::stream)
+                    .toList();
+        });
     }
 
     /** A wallet holds what it opened with, less its debits, plus what its refunds moved. */
@@ -154,5 +159,21 @@ public final class Audit {
 
     private static String text(Record row, int column) {
         return Objects.toString(row.get(column), "nothing");
+    }
+
+    /**
+     * A sum that does not follow from the entries, or an entry that breaks a rule no constraint can state.
+     *
+     * @param rule what should hold, in words
+     * @param identity the row: scope and name
+     * @param stored what the row says
+     * @param recomputed what follows from the entries
+     */
+    public record Difference(String rule, String identity, String stored, String recomputed) {
+
+        @Override
+        public String toString() {
+            return rule + ": " + identity + " says " + stored + ", the entries say " + recomputed;
+        }
     }
 }

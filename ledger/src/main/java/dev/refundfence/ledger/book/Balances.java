@@ -2,6 +2,7 @@ package dev.refundfence.ledger.book;
 
 import static dev.refundfence.ledger.schema.Tables.WALLETS;
 
+import dev.refundfence.ledger.book.Wallets.Opening;
 import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.DSLContext;

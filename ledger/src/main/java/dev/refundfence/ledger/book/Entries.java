@@ -2,6 +2,10 @@ package dev.refundfence.ledger.book;
 
 import static dev.refundfence.ledger.schema.Tables.WALLET_TX;
 
+import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.StateTable.Cause;
+import dev.refundfence.ledger.book.StoredEntry.Totals;
+import dev.refundfence.sql.TransactionRunner;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +72,11 @@ final class Entries {
                     .set(WALLET_TX.STATUS, Status.PENDING.name())
                     .execute();
             return true;
-        } catch (DataAccessException trouble) {
-            if (SqlTrouble.isLockWaitTimeout(trouble)) {
+        } catch (DataAccessException failure) {
+            if (TransactionRunner.errorCode(failure) == TransactionRunner.LOCK_WAIT_TIMEOUT) {
                 return false;
             }
-            throw trouble;
+            throw failure;
         }
     }
 
@@ -119,7 +123,7 @@ final class Entries {
                 .set(WALLET_TX.AMOUNT_MINOR, answer.amountMinor())
                 .set(WALLET_TX.CURRENCY, answer.currency())
                 .set(WALLET_TX.STATUS, answer.status().name())
-                .set(WALLET_TX.RESPONSE, AnswerText.write(answer))
+                .set(WALLET_TX.RESPONSE, StoredJson.write(answer))
                 .set(WALLET_TX.REFUNDED_MINOR, answer.refundedMinor())
                 .where(is(key))
                 .and(WALLET_TX.STATUS.eq(before.name()))
@@ -132,8 +136,8 @@ final class Entries {
      * Writes how a debit stands now, if it still stands as it was seen; the CHECKs refuse what would exceed it or settle what
      * is refunded, whatever the code above decided.
      */
-    void restate(StoredEntry debit, Cause cause, Standing now) {
-        Standing seen = debit.standing();
+    void restate(StoredEntry debit, Cause cause, Totals now) {
+        Totals seen = debit.standing();
         StateTable.DEBITS.require(seen.state(), cause, now.state());
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.REFUNDED_MINOR, now.refundedMinor())
@@ -194,7 +198,7 @@ final class Entries {
                 row.get(WALLET_TX.REQUEST_HASH),
                 Status.valueOf(row.get(WALLET_TX.STATUS)),
                 row.get(WALLET_TX.RESPONSE),
-                new Standing(
+                new Totals(
                         row.get(WALLET_TX.REFUNDED_MINOR),
                         row.get(WALLET_TX.PENDING_MINOR),
                         row.get(WALLET_TX.SETTLED_AT) != null));

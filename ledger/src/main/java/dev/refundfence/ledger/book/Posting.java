@@ -1,6 +1,9 @@
 package dev.refundfence.ledger.book;
 
+import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.Optional;
 import org.jooq.DSLContext;
 

@@ -1,7 +1,10 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Changed.Why;
+import dev.refundfence.ledger.book.Book.Changed.Why;
+import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Wallets.Opening;
 import java.util.Currency;
 import java.util.Optional;
 import java.util.Set;
@@ -103,7 +106,7 @@ final class Rules {
      * @param refund the locked row
      * @param balanceMinor what its locked wallet holds
      */
-    static Optional<Why> standsInTheWay(Turn turn, StoredEntry refund, long balanceMinor) {
+    static Optional<Why> standsInTheWay(Transition turn, StoredEntry refund, long balanceMinor) {
         long moves = turn.moves(refund.movement().amountMinor());
         if (refund.status() != turn.from()) {
             return Optional.of(Why.STATUS);

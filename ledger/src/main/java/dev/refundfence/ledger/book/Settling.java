@@ -1,5 +1,8 @@
 package dev.refundfence.ledger.book;
 
+import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.Optional;
 import org.jooq.DSLContext;
 

@@ -79,4 +79,40 @@ final class StateTable<S> {
                     + " by " + cause + " to " + to);
         }
     }
+
+    /** What can change an entry, or the debit that it names. */
+    enum Cause {
+        /** A debit was asked for. */
+        DEBIT,
+        /** A refund was asked for whose debit has not come: the debit's key is taken. */
+        TOMBSTONE,
+        /** A refund was asked for. */
+        REFUND,
+        /** A settlement was asked for. */
+        SETTLE,
+        /** A pending refund was carried out. */
+        FINISH_OK,
+        /** A pending refund was given up. */
+        FINISH_FAILED,
+        /** The money of a refund came back. */
+        BOUNCE;
+
+        static Cause of(Op asked) {
+            return switch (asked) {
+                case DEBIT -> DEBIT;
+                case REFUND -> REFUND;
+                case SETTLEMENT -> SETTLE;
+            };
+        }
+    }
+
+    /** What can still be done with a debit that took its money. Refunded and settled exclude each other. */
+    enum DebitState {
+        /** It may be refunded, or settled. */
+        OPEN,
+        /** Some of it is refunded, or about to be; more of it may be, up to all. */
+        REFUNDED,
+        /** It is final. */
+        SETTLED
+    }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.ledger.book.Ending;
+import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,8 +5,8 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Changed;
-import dev.refundfence.ledger.book.Ending;
+import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.EntryKey;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -70,7 +70,7 @@ class FaultsController {
         Changed changed = switch (body.turn()) {
             case "ok" -> book.finish(refund, Ending.OK);
             case "failed" -> book.finish(refund, Ending.FAILED);
-            case "bounce" -> book.bounce(refund);
+            case "bounce" -> book.returnRefund(refund);
             default ->
                 throw new ProblemException(CallProblem.BODY_INVALID, "the field turn must be ok, failed or bounce");
         };

@@ -83,7 +83,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         plan.striking(Moment.EXECUTED, asked).forEach(fault -> {
             switch (fault.kind()) {
                 case BOUNCE ->
-                    mischief.later().after(fault.ms(), refund.refund(), book -> book.bounce(refund.refund()));
+                    mischief.later().after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
                 case FORGET_KEY -> mischief.forgotten().forget(refund.refund(), fault.written().ms);
                 default -> throw new IllegalStateException("strikes nothing executed: " + fault.kind());
             }

@@ -3,8 +3,8 @@ package dev.refundfence.ledger.fault;
 import static dev.refundfence.ledger.schema.Tables.WALLET_TX;
 
 import dev.refundfence.ledger.book.EntryKey;
+import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Status;
-import dev.refundfence.ledger.book.Transactions;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,10 +31,10 @@ class ForgottenKeys {
     private static final int MAX_KEY = 80;
 
     private final Map<EntryKey, Instant> from = new ConcurrentHashMap<>();
-    private final Transactions transactions;
+    private final LedgerTransactions transactions;
     private final Clock clock;
 
-    ForgottenKeys(Transactions transactions, Clock clock) {
+    ForgottenKeys(LedgerTransactions transactions, Clock clock) {
         this.transactions = transactions;
         this.clock = clock;
     }
@@ -63,15 +63,13 @@ class ForgottenKeys {
         String aside = prefix(key.txId()) + UUID.randomUUID();
         Field<String> answer =
                 DSL.field("JSON_SET({0}, '$.tx_id', {1})", String.class, WALLET_TX.RESPONSE, DSL.val(aside));
-        return transactions.write(
-                        sql -> sql.update(WALLET_TX)
-                                .set(WALLET_TX.TX_ID, aside)
-                                .set(WALLET_TX.RESPONSE, answer)
-                                .where(WALLET_TX.SCOPE.eq(key.scope()))
-                                .and(WALLET_TX.TX_ID.eq(key.txId()))
-                                .and(WALLET_TX.STATUS.ne(Status.PENDING.name()))
-                                .execute(),
-                        rows -> rows == 1)
+        return transactions.write(sql -> sql.update(WALLET_TX)
+                        .set(WALLET_TX.TX_ID, aside)
+                        .set(WALLET_TX.RESPONSE, answer)
+                        .where(WALLET_TX.SCOPE.eq(key.scope()))
+                        .and(WALLET_TX.TX_ID.eq(key.txId()))
+                        .and(WALLET_TX.STATUS.ne(Status.PENDING.name()))
+                        .execute())
                 == 1;
     }
 

@@ -1,15 +1,16 @@
 package dev.refundfence.ledger.fault;
 
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Busy;
-import dev.refundfence.ledger.book.Changed;
+import dev.refundfence.ledger.book.Book.Changed;
 import dev.refundfence.ledger.book.EntryKey;
+import dev.refundfence.ledger.book.LedgerTransactions.Busy;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jooq.exception.DataAccessException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -40,7 +41,7 @@ class LaterTurns implements DisposableBean {
     private void take(EntryKey refund, Function<Book, Changed> turn) {
         try {
             LOG.info("{} later: {}", refund, turn.apply(book));
-        } catch (Busy | DataAccessException away) {
+        } catch (Busy | DatabaseFailedException | CommitUnknownException away) {
             LOG.warn("{} later, tried again: {}", refund, away.getMessage());
             after(AGAIN_MILLIS, refund, turn);
         } catch (RuntimeException unplanned) {

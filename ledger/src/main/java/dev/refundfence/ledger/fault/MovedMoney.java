@@ -2,9 +2,9 @@ package dev.refundfence.ledger.fault;
 
 import static dev.refundfence.ledger.schema.Tables.WALLET_TX;
 
+import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Op;
 import dev.refundfence.ledger.book.Status;
-import dev.refundfence.ledger.book.Transactions;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jooq.Condition;
@@ -29,9 +29,9 @@ class MovedMoney {
                     WALLET_TX.OP.eq(Op.DEBIT.name()).or(RETURNED), WALLET_TX.AMOUNT_MINOR)
             .otherwise(WALLET_TX.REFUNDED_MINOR);
 
-    private final Transactions transactions;
+    private final LedgerTransactions transactions;
 
-    MovedMoney(Transactions transactions) {
+    MovedMoney(LedgerTransactions transactions) {
         this.transactions = transactions;
     }
 

@@ -3,8 +3,9 @@ package dev.refundfence.ledger.http;
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemAnswers;
-import dev.refundfence.ledger.book.Busy;
-import org.jooq.exception.DataAccessException;
+import dev.refundfence.ledger.book.LedgerTransactions.Busy;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.ResponseEntity;
@@ -26,9 +27,9 @@ class Problems extends ProblemAnswers {
                 retryAfter(SOON));
     }
 
-    @ExceptionHandler
-    ResponseEntity<Problem> database(DataAccessException trouble) {
-        LOG.error("The database failed", trouble);
+    @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
+    ResponseEntity<Problem> database(RuntimeException failure) {
+        LOG.error("The database failed", failure);
         return respond(
                 CallProblem.DATABASE_UNAVAILABLE.with("whether it was booked is not known;"
                         + " send the same request with the same Idempotency-Key again"),

@@ -5,6 +5,8 @@ import static dev.refundfence.ledger.book.Sessions.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.ledger.http.Caller.Reply;
 import java.util.concurrent.CompletableFuture;

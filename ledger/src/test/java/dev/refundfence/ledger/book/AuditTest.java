@@ -3,6 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Audit.Difference;
 import dev.refundfence.services.DatabaseServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,7 +42,7 @@ class AuditTest {
         shop.ask(shop.debit("pay-5", 30));
         shop.askPending("refund-5", "pay-5", 20);
         shop.ask(shop.refund("refund-6", "pay-5", 10));
-        shop.bounce("refund-6");
+        shop.returnRefund("refund-6");
     }
 
     @Test

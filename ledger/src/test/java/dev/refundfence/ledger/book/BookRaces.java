@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.LedgerTransactions.Busy;
+import dev.refundfence.sql.DatabaseFailedException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jooq.exception.DataAccessException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,7 +178,7 @@ abstract class BookRaces {
         sessions.kill(sessions.awaitSessionsIn(LOCKING_WALLET, 1).getFirst());
         assertThatThrownBy(() -> debit.get(20, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
-                .hasCauseInstanceOf(DataAccessException.class);
+                .hasCauseInstanceOf(DatabaseFailedException.class);
         sessions.rollBack();
         assertThat(shop.ask(shop.debit("pay-1", 300)).replayed()).isFalse();
         assertThat(shop.balance()).isEqualTo(700);

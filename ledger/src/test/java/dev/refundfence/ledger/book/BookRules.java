@@ -3,7 +3,10 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Wallets.Opened;
+import dev.refundfence.ledger.book.Wallets.Opening;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -3,6 +3,9 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.sql.TransactionResult;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,7 +25,7 @@ class EventWritingTest {
     void booking_that_is_rolled_back_leaves_no_event() {
         shop.ask(shop.debit("pay-1", 500));
         Order refund = shop.refund("refund-1", "pay-1", 300);
-        ledger.transactions().write(sql -> Posting.post(sql, refund, Execution.AT_ONCE), booked -> false);
+        ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, Execution.AT_ONCE)));
         assertThat(due()).isZero();
         shop.ask(refund);
         assertThat(due()).isOne();
@@ -43,7 +46,7 @@ class EventWritingTest {
         assertThat(due()).isZero();
         ledger.book().finish(refund.key(), Ending.OK);
         assertThat(due()).isOne();
-        ledger.book().bounce(refund.key());
+        ledger.book().returnRefund(refund.key());
         assertThat(due()).isEqualTo(2);
     }
 

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Changed.Why;
+import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.Changed.Why;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -74,7 +78,7 @@ abstract class LaterRules {
         shop.ask(shop.refund("refund-1", "pay-1", 1));
         Answer refused = shop.ask(shop.settlement("settle-1", "pay-1"));
         assertThat(refused.status()).isEqualTo(Status.ALREADY_REFUNDED);
-        shop.bounce("refund-1");
+        shop.returnRefund("refund-1");
         assertThat(shop.ask(shop.settlement("settle-1", "pay-1"))).isEqualTo(refused.asReplay());
         assertThat(shop.status(shop.settlement("settle-2", "pay-1"))).isEqualTo(Status.OK);
     }
@@ -205,16 +209,16 @@ abstract class LaterRules {
     void bounced_refund_takes_its_money_back_once_and_the_debit_can_be_refunded_anew() {
         Shop shop = shop();
         shop.ask(shop.refund("refund-1", "pay-1", 500));
-        Answer returned = made(shop.bounce("refund-1"));
+        Answer returned = made(shop.returnRefund("refund-1"));
         assertThat(returned.status()).isEqualTo(Status.RETURNED);
         assertThat(returned.balanceMinor()).isEqualTo(500);
         assertThat(returned.refundedMinor()).isZero();
-        assertThat(whyNot(shop.bounce("refund-1"))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
         assertThat(shop.ask(shop.refund("refund-1", "pay-1", 500))).isEqualTo(returned.asReplay());
         assertThat(shop.lookUp("pay-1").refundedMinor()).isZero();
         assertThat(shop.balance()).isEqualTo(500);
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 500))).isEqualTo(Status.OK);
-        assertThat(whyNot(shop.bounce("refund-1"))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
         shop.assertRight();
     }
 
@@ -223,7 +227,8 @@ abstract class LaterRules {
         Shop shop = shop();
         Answer booked = shop.ask(shop.refund("refund-1", "pay-1", 500));
         shop.ask(shop.debit("pay-2", 501));
-        assertThat(shop.bounce("refund-1")).isEqualTo(new Changed.NotMade(booked.asReplay(), Why.WALLET_HOLDS_LESS));
+        assertThat(shop.returnRefund("refund-1"))
+                .isEqualTo(new Changed.NotMade(booked.asReplay(), Why.WALLET_HOLDS_LESS));
         assertThat(shop.balance()).isEqualTo(499);
         shop.assertRight();
     }
@@ -232,22 +237,22 @@ abstract class LaterRules {
     void refund_that_moved_nothing_does_not_bounce() {
         Shop shop = shopWithPending(100);
         shop.ask(shop.refund("refund-2", "pay-2", 100));
-        assertThat(whyNot(shop.bounce("refund-1"))).isEqualTo(Why.STATUS);
-        assertThat(whyNot(shop.bounce("refund-2"))).isEqualTo(Why.NOTHING_MOVED);
-        assertThat(shop.bounce("pay-1")).isInstanceOf(Changed.NoSuchRefund.class);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-2"))).isEqualTo(Why.NOTHING_MOVED);
+        assertThat(shop.returnRefund("pay-1")).isInstanceOf(Changed.NoSuchRefund.class);
         assertThat(shop.balance()).isEqualTo(500);
     }
 
     /** The locks are the first guard; this is what stands behind them. */
     @ParameterizedTest
-    @EnumSource(Turn.class)
-    void turn_that_rests_on_a_refund_and_a_debit_seen_earlier_changes_no_row(Turn turn) {
+    @EnumSource(Transition.class)
+    void turn_that_rests_on_a_refund_and_a_debit_seen_earlier_changes_no_row(Transition turn) {
         Shop shop = shopWithPending(200);
         shop.ask(shop.refund("refund-2", "pay-1", 200));
         StoredEntry refund = stored(shop, turn.from() == Status.PENDING ? "refund-1" : "refund-2");
         StoredEntry debit = stored(shop, "pay-1");
         shop.finish("refund-1", Ending.FAILED);
-        shop.bounce("refund-2");
+        shop.returnRefund("refund-2");
         Answer answer = refund.replay().changed(turn.to(), 0, 0);
         assertChangesNoRow(entries -> entries.change(refund, turn.cause(), answer));
         assertChangesNoRow(entries -> entries.restate(debit, turn.cause(), turn.turn(debit.standing(), 200)));

@@ -5,6 +5,7 @@ import static dev.refundfence.ledger.book.Sessions.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Ending;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ abstract class PairRaces {
                 case SETTLE -> shop.ledger().book().book(shop.settlement("settle." + turn, "pay-1"));
                 case FINISH_OK -> shop.finish("pending", Ending.OK);
                 case FINISH_FAILED -> shop.finish("pending", Ending.FAILED);
-                case BOUNCE -> shop.bounce("booked");
+                case BOUNCE -> shop.returnRefund("booked");
             };
         }
 

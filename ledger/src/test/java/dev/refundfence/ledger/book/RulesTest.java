@@ -2,7 +2,9 @@ package dev.refundfence.ledger.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.StoredEntry.Totals;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,7 +87,7 @@ class RulesTest {
                 null,
                 status,
                 "{}",
-                new Standing(refunded, 0, false));
+                new Totals(refunded, 0, false));
     }
 
     private static Optional<Reason> reason(Order order) {

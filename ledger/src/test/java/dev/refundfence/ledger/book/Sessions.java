@@ -3,6 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Booked;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -3,7 +3,13 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Wallets.Opened;
+import dev.refundfence.ledger.book.Wallets.Opening;
 
 /** One caller of a ledger, with words that keep the tests short. Everything is in TWD unless it says otherwise. */
 record Shop(TestLedger ledger, String scope) {
@@ -47,8 +53,8 @@ record Shop(TestLedger ledger, String scope) {
         return ledger.book().finish(key(txId), ending);
     }
 
-    Changed bounce(String txId) {
-        return ledger.book().bounce(key(txId));
+    Changed returnRefund(String txId) {
+        return ledger.book().returnRefund(key(txId));
     }
 
     Answer lookUp(String txId) {

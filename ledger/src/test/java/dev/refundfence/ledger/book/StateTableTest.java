@@ -3,6 +3,9 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.ledger.book.RefundChange.Transition;
+import dev.refundfence.ledger.book.StateTable.Cause;
+import dev.refundfence.ledger.book.StateTable.DebitState;
 import dev.refundfence.ledger.book.StateTable.Row;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,7 +84,7 @@ class StateTableTest {
 
     @Test
     void turn_of_a_refund_is_the_row_of_its_cause() {
-        assertThat(Stream.of(Turn.values()).map(turn -> new Row<>(turn.from(), turn.cause(), turn.to())))
+        assertThat(Stream.of(Transition.values()).map(turn -> new Row<>(turn.from(), turn.cause(), turn.to())))
                 .isSubsetOf(StateTable.ENTRIES.rows());
     }
 }

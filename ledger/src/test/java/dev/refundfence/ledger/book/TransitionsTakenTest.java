@@ -3,6 +3,9 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.StateTable.Cause;
+import dev.refundfence.ledger.book.StateTable.DebitState;
 import dev.refundfence.ledger.book.StateTable.Row;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +60,7 @@ class TransitionsTakenTest {
             way(null, Cause.SETTLE, Status.ALREADY_SETTLED, SETTLE, settleX("pay-1")),
             way(Status.PENDING, Cause.FINISH_OK, Status.OK, PEND, shop -> shop.finish("x", Ending.OK)),
             way(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED, PEND, shop -> shop.finish("x", Ending.FAILED)),
-            way(Status.OK, Cause.BOUNCE, Status.RETURNED, REFUND, shop -> shop.bounce("x")));
+            way(Status.OK, Cause.BOUNCE, Status.RETURNED, REFUND, shop -> shop.returnRefund("x")));
 
     /** The debit is "pay-1". */
     private static final Map<Row<DebitState>, Way> DEBITS = Map.ofEntries(
@@ -81,8 +84,8 @@ class TransitionsTakenTest {
                     Cause.BOUNCE,
                     DebitState.REFUNDED,
                     REFUND_BESIDE_ANOTHER,
-                    shop -> shop.bounce("x")),
-            way(DebitState.REFUNDED, Cause.BOUNCE, DebitState.OPEN, REFUND, shop -> shop.bounce("x")),
+                    shop -> shop.returnRefund("x")),
+            way(DebitState.REFUNDED, Cause.BOUNCE, DebitState.OPEN, REFUND, shop -> shop.returnRefund("x")),
             way(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED, NOTHING, SETTLE));
 
     private static <S> Map.Entry<Row<S>, Way> way(

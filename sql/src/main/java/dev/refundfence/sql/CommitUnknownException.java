@@ -1,8 +1,8 @@
-package dev.refundfence.store.database;
+package dev.refundfence.sql;
 
 /**
- * A COMMIT was sent and its answer was lost: the transaction may have been committed or not. It is never repeated here. Whoever asked
- * asks again in a way that the rows can answer: a claim with the same claim id, a write with the same fence, the same request.
+ * A COMMIT was sent but not acknowledged, so the transaction may or may not be committed. It is never retried automatically. Repeat the
+ * operation with the same idempotency key or token; the stored rows then show what happened.
  */
 public final class CommitUnknownException extends RuntimeException {
 

@@ -1,6 +1,6 @@
-package dev.refundfence.store.database;
+package dev.refundfence.sql;
 
-/** MySQL's error 1062: a row with this key is there already. The transaction was rolled back. */
+/** MySQL's error 1062: a row with this key already exists. The transaction was rolled back. */
 public final class DuplicateKeyException extends DatabaseFailedException {
 
     private static final long serialVersionUID = 1L;
@@ -9,7 +9,7 @@ public final class DuplicateKeyException extends DatabaseFailedException {
         super(message, cause);
     }
 
-    /** Whether it was this unique key; MySQL and MariaDB both name it in the message, MySQL after the table's name. */
+    /** Whether this unique key was violated. MySQL and MariaDB both name it in the message; MySQL prefixes the table's name. */
     public boolean isOn(String keyName) {
         String message = getMessage();
         return message != null && message.contains(keyName + "'");

@@ -1,8 +1,8 @@
-package dev.refundfence.store.database;
+package dev.refundfence.sql;
 
 import java.sql.SQLTransientConnectionException;
 
-/** The database could not do it, and surely nothing was committed: the same call may be made again. */
+/** The transaction failed and nothing was committed, so it is safe to retry. */
 public class DatabaseFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -11,7 +11,7 @@ public class DatabaseFailedException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Whether all connections of the pool were in use. The pool gives a cause only if it failed to connect. */
+    /** Whether all connections of the pool were in use. The pool's time-out has a cause only if it failed to connect. */
     public boolean isOverload() {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }

@@ -6,7 +6,7 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers, and what events tell of them, as they are stored: JSON, with the names that callers see. */
-final class AnswerText {
+final class StoredJson {
 
     // Entries are kept for ever, so a later version reads answers of an earlier one and the reverse: unknown fields
     // pass.
@@ -16,7 +16,7 @@ final class AnswerText {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
-    private AnswerText() {}
+    private StoredJson() {}
 
     static String write(Object told) {
         return JSON.writeValueAsString(told);

@@ -1,0 +1,33 @@
+package dev.refundfence.http;
+
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.SeenNonces;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Deletes, every minute, the nonces whose signatures have expired. */
+public final class NoncePruning {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NoncePruning.class);
+
+    private final SeenNonces nonces;
+    private final Duration retention;
+
+    /** {@code window} is how far a signature's time may differ from ours. */
+    public NoncePruning(SeenNonces nonces, Duration window) {
+        this.nonces = nonces;
+        this.retention = Nonces.kept(window);
+    }
+
+    @Scheduled(initialDelay = 60_000, fixedDelay = 60_000)
+    public void prune() {
+        try {
+            nonces.prune(retention);
+        } catch (DatabaseFailedException | CommitUnknownException outage) {
+            LOG.warn("old nonces were not deleted, the next round does it: {}", outage.getMessage());
+        }
+    }
+}

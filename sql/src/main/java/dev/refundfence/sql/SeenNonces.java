@@ -1,0 +1,57 @@
+package dev.refundfence.sql;
+
+import java.sql.PreparedStatement;
+import java.time.Duration;
+
+/** The nonces of accepted requests, in the table {@code request_nonces}, so that a replayed request can be rejected. Thread-safe. */
+public final class SeenNonces {
+
+    private static final String INSERT =
+            "INSERT INTO request_nonces (client, path, nonce, seen_at) VALUES (?, ?, ?, UTC_TIMESTAMP(6))";
+    private static final String DELETE_OLDEST =
+            "DELETE FROM request_nonces WHERE seen_at < UTC_TIMESTAMP(6) - INTERVAL ? SECOND ORDER BY seen_at LIMIT ?";
+
+    // Limits how many row locks one pruning transaction holds.
+    private static final int PAGE = 1_000;
+
+    private final TransactionRunner transactions;
+
+    public SeenNonces(TransactionRunner transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Records the nonce; false if this client already used it on this path. It stays used even if the request then fails, because a
+     * client signs each retry anew. If this throws, the request must not be executed.
+     *
+     * @throws DatabaseFailedException if the nonce was not recorded
+     * @throws CommitUnknownException if it may have been recorded
+     */
+    public boolean take(String client, String path, String nonce) {
+        try {
+            // Plain JDBC: this runs for every request, and jOOQ would parse the text each time.
+            transactions.write(sql -> sql.connectionResult(connection -> {
+                try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+                    insert.setString(1, client);
+                    insert.setString(2, path);
+                    insert.setString(3, nonce);
+                    return insert.executeUpdate();
+                }
+            }));
+            return true;
+        } catch (DuplicateKeyException used) {
+            return false;
+        }
+    }
+
+    /** Deletes the nonces older than {@code age} by the database's clock, and returns how many. */
+    public int prune(Duration age) {
+        int total = 0;
+        int deleted;
+        do {
+            deleted = transactions.write(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
+            total += deleted;
+        } while (deleted == PAGE);
+        return total;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.refundfence.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.conf.Settings;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs work in one explicit transaction on one connection. Autocommit is never used: the server may apply an autocommit write after the
+ * client has timed out. Every failure is followed by a ROLLBACK, because a lock-wait time-out leaves the transaction open with its earlier
+ * statements. Subclasses choose the pool and the retry limits. Thread-safe.
+ */
+public abstract class TransactionRunner {
+
+    /** The error number of a lock-wait time-out. MySQL and MariaDB use the same numbers. */
+    public static final int LOCK_WAIT_TIMEOUT = 1205;
+
+    /** The error number that the victim of a deadlock gets. */
+    public static final int DEADLOCK = 1213;
+
+    private static final int DUPLICATE_KEY = 1062;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
+
+    // After a failure the pool may have closed the connection. Fetching warnings from it throws a
+    // NullPointerException in the driver, which would hide the real error.
+    private static final Settings SETTINGS =
+            new Settings().withFetchWarnings(false).withExecuteLogging(false);
+
+    private record AfterCommit(List<Runnable> actions) {}
+
+    /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket time-out. */
+    protected abstract Connection connect() throws SQLException;
+
+    /** How many times in total to try a transaction that fails with this error number. */
+    protected abstract int maxTries(int errorCode);
+
+    /**
+     * Runs {@code work}, then commits or rolls back as its result says. After a deadlock or a lock-wait time-out, {@code work} may run
+     * again from the start.
+     *
+     * @throws CommitUnknownException if the COMMIT was not acknowledged
+     * @throws DatabaseFailedException if nothing was committed; a {@link DuplicateKeyException} if a unique key was violated
+     */
+    public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
+        for (int tries = 1; ; tries++) {
+            AfterCommit afterCommit = new AfterCommit(new ArrayList<>());
+            try {
+                TransactionResult<T> result = runOnce(work, afterCommit);
+                if (result.commits()) {
+                    afterCommit.actions().forEach(Runnable::run);
+                }
+                return result.value();
+            } catch (DataAccessException e) {
+                if (tries >= maxTries(errorCode(e))) {
+                    throw failure(e);
+                }
+                LOG.info("transaction rolled back by the server (error {}), round {}", errorCode(e), tries);
+            } catch (SQLException e) {
+                throw failure(e);
+            }
+        }
+    }
+
+    /** Like {@link #run}, and always commits. */
+    public final <T> T write(Function<DSLContext, T> work) {
+        return run(sql -> TransactionResult.commit(work.apply(sql)));
+    }
+
+    /** Like {@link #run}, and always rolls back, so a read never ends in an unknown COMMIT. */
+    public final <T> T read(Function<DSLContext, T> work) {
+        return run(sql -> TransactionResult.rollBack(work.apply(sql)));
+    }
+
+    /** Runs {@code action} after the transaction of {@code sql} has committed, and not otherwise. The action must not throw. */
+    public static void afterCommit(DSLContext sql, Runnable action) {
+        ((AfterCommit) Objects.requireNonNull(sql.data(AfterCommit.class)))
+                .actions()
+                .add(action);
+    }
+
+    /** The server's error number behind {@code failure}; 0 if there is none. */
+    public static int errorCode(Throwable failure) {
+        SQLException cause = sqlException(failure);
+        return cause == null ? 0 : cause.getErrorCode();
+    }
+
+    private <T> TransactionResult<T> runOnce(Function<DSLContext, TransactionResult<T>> work, AfterCommit afterCommit)
+            throws SQLException {
+        Connection connection = connect();
+        try {
+            // Checked first, because the driver sends the statement even if nothing changes.
+            if (connection.getAutoCommit()) {
+                connection.setAutoCommit(false);
+            }
+            TransactionResult<T> result = applyOrRollBack(connection, work, afterCommit);
+            if (result.commits()) {
+                commit(connection);
+            } else {
+                connection.rollback();
+            }
+            return result;
+        } finally {
+            release(connection);
+        }
+    }
+
+    // Rolls back on any exception, so that a bug cannot leave half a transaction for the next borrower to commit.
+    private static <T> TransactionResult<T> applyOrRollBack(
+            Connection connection, Function<DSLContext, TransactionResult<T>> work, AfterCommit afterCommit) {
+        try {
+            DSLContext sql = DSL.using(connection, SQLDialect.MYSQL, SETTINGS);
+            sql.data(AfterCommit.class, afterCommit);
+            return work.apply(sql);
+        } catch (RuntimeException | Error e) {
+            try {
+                connection.rollback();
+            } catch (SQLException lost) {
+                // The connection is broken; the server rolls back when it detects that.
+                e.addSuppressed(lost);
+            }
+            throw e;
+        }
+    }
+
+    private static void commit(Connection connection) {
+        try {
+            connection.commit();
+        } catch (SQLException e) {
+            throw new CommitUnknownException(e);
+        }
+    }
+
+    // Only logs: an exception here would make a committed transaction look failed.
+    private static void release(Connection connection) {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            LOG.warn("a connection could not be given back to its pool, which replaces it", e);
+        }
+    }
+
+    private static DatabaseFailedException failure(Exception e) {
+        Exception source = Objects.requireNonNullElse(sqlException(e), e);
+        String message = String.valueOf(source.getMessage());
+        return errorCode(e) == DUPLICATE_KEY
+                ? new DuplicateKeyException(message, e)
+                : new DatabaseFailedException("nothing was committed: " + message, e);
+    }
+
+    private static @Nullable SQLException sqlException(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException found) {
+                return found;
+            }
+        }
+        return null;
+    }
+}
