@@ -2,8 +2,8 @@ package dev.refundfence.app;
 
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.operations.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import io.grpc.StatusRuntimeException;
 import java.util.Map;
 import java.util.TreeMap;

@@ -21,7 +21,7 @@ import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.workflow.contract.CallLimits;

@@ -8,7 +8,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.TaskQueues;

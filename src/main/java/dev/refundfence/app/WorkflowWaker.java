@@ -2,7 +2,7 @@ package dev.refundfence.app;
 
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;

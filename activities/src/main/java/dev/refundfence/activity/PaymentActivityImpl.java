@@ -4,7 +4,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.RegisterAnswer;
+import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;

@@ -7,10 +7,10 @@ import dev.refundfence.store.job.FencedCalls;
 import java.util.Locale;
 
 /** Names any answer of the store by one word, such as {@code already_applied}. */
-final class AnswerWord {
+public final class AnswerWord {
     private AnswerWord() {}
 
-    static String of(Object answer) {
+    public static String of(Object answer) {
         return switch (answer) {
             case ClaimAnswer claim -> claim.result().word();
             case WriteAnswer write -> write.result().word();

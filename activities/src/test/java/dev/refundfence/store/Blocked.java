@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import org.jooq.DSLContext;
 
 /** Makes a call wait for a row's lock that the test holds. */
-final class Blocked {
+public final class Blocked {
     private Blocked() {}
 
     /**
@@ -19,7 +19,7 @@ final class Blocked {
      *
      * @return what the call answered once it got the lock
      */
-    static <T> T whileLocked(StoreFixture store, long jobId, String meanwhile, Callable<T> call) {
+    public static <T> T whileLocked(StoreFixture store, long jobId, String meanwhile, Callable<T> call) {
         CountDownLatch locked = new CountDownLatch(1);
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             Future<T> answer = thread.submit(() -> {
@@ -42,7 +42,7 @@ final class Blocked {
     }
 
     /** Returns once {@code call} waits for a lock that another session holds. It must not get through without. */
-    static void untilWaiting(StoreFixture store, Future<?> call) {
+    public static void untilWaiting(StoreFixture store, Future<?> call) {
         while (!store.transactions.read(Blocked::isSomebodyWaiting)) {
             if (call.isDone()) {
                 throw new AssertionError("it needed no lock that is held: " + call);

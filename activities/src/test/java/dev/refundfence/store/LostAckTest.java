@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The connection breaks at a COMMIT, on a real wire, for every operation: just before the server hears it, and just after it did it. */
 @Tag("service")
-class LostAckTest {
+public class LostAckTest {
     static StoreFixture store;
     static MysqlLine line;
     static StoreFixture far;

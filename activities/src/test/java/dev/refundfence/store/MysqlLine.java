@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * closed connection, as the driver and the server meet it in production. Knows of the protocol only the packet's header (three bytes of
  * length, one of sequence) and where a command's words stand.
  */
-final class MysqlLine implements AutoCloseable {
+public final class MysqlLine implements AutoCloseable {
     /** Where the line breaks, seen from the statement. */
-    enum Cut {
+    public enum Cut {
         /** The server never hears of it. */
         BEFORE_IT_ARRIVES,
         /** The client gives up while the server is still about to carry it out. */
@@ -47,7 +47,7 @@ final class MysqlLine implements AutoCloseable {
     private final List<Socket> open = new CopyOnWriteArrayList<>();
 
     /** {@code server}: host and port. */
-    MysqlLine(String server) {
+    public MysqlLine(String server) {
         this.server = server;
         try {
             door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -58,7 +58,7 @@ final class MysqlLine implements AutoCloseable {
     }
 
     /** The login whose connections run over this line, in clear, so that they can be read. */
-    DatabaseLogin through(DatabaseLogin login) {
+    public DatabaseLogin through(DatabaseLogin login) {
         String address = login.url()
                 .replace(server, door.getInetAddress().getHostAddress() + ":" + door.getLocalPort())
                 .replace("sslMode=PREFERRED", "sslMode=DISABLED");
@@ -67,28 +67,28 @@ final class MysqlLine implements AutoCloseable {
     }
 
     /** Cuts the connection that says the next statement of that verb, once. */
-    void cutAtNext(String verb, Cut cut) {
+    public void cutAtNext(String verb, Cut cut) {
         said.clear();
         unheardAnswer = new CompletableFuture<>();
         armed.set(new Armed(verb.toLowerCase(Locale.ROOT), cut, unheardAnswer));
     }
 
     /** Whether the server has answered the statement at which the line was cut, to nobody. */
-    boolean hasUnheardAnswer() {
+    public boolean hasUnheardAnswer() {
         return unheardAnswer.isDone();
     }
 
     /** Waits until the server has carried out, or refused, the statement at which the line was cut. */
-    void awaitUnheardAnswer() {
+    public void awaitUnheardAnswer() {
         unheardAnswer.join();
     }
 
     /** What was said since the line was last armed or forgotten, in order. A statement that the driver prepares is told by its first word. */
-    List<String> said() {
+    public List<String> said() {
         return List.copyOf(said);
     }
 
-    void forget() {
+    public void forget() {
         said.clear();
     }
 

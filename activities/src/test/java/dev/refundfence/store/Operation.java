@@ -20,6 +20,7 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionsTest;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -167,20 +168,20 @@ enum Operation {
 
     private static Question propose(StoreFixture store) {
         ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
+        Proposal proposal = ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
         return new Question(review.jobId(), asked -> asked.resolutions.propose(proposal));
     }
 
     private static Question approve(StoreFixture store) {
         ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
+        Proposal proposal = ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
         long id = ((ResolutionAnswer.AwaitingApproval) store.resolutions.propose(proposal)).id();
         return new Question(review.jobId(), asked -> asked.resolutions.approve(id, "bob"));
     }
 
     private static Question applyAlone(StoreFixture store) {
         ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionTest.proposal(review, Resolution.LOOK_UP_AGAIN);
+        Proposal proposal = ResolutionsTest.proposal(review, Resolution.LOOK_UP_AGAIN);
         return new Question(review.jobId(), asked -> asked.resolutions.applyAlone(proposal));
     }
 

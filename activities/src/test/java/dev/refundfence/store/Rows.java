@@ -32,7 +32,7 @@ public final class Rows {
     private final Transactions transactions;
     private final Map<Long, RefundKey> keys = new ConcurrentHashMap<>();
 
-    Rows(Transactions transactions) {
+    public Rows(Transactions transactions) {
         this.transactions = transactions;
     }
 
@@ -49,11 +49,11 @@ public final class Rows {
         keys.put(jobId, key);
     }
 
-    RefundHistory history(long jobId) {
+    public RefundHistory history(long jobId) {
         return transactions.read(sql -> LockedRefund.lock(sql, jobId).history());
     }
 
-    long jobId(RefundKey key) {
+    public long jobId(RefundKey key) {
         return transactions.read(
                 sql -> Objects.requireNonNull(Jobs.find(sql, key)).getId());
     }
@@ -69,7 +69,7 @@ public final class Rows {
     }
 
     /** All claims of a refund that were ever given, oldest first. */
-    List<RefundAttemptsRecord> attempts(long jobId) {
+    public List<RefundAttemptsRecord> attempts(long jobId) {
         return transactions.read(sql -> sql.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
@@ -77,7 +77,7 @@ public final class Rows {
     }
 
     /** A refund's transitions, oldest first. */
-    List<RefundTransitionsRecord> transitions(long jobId) {
+    public List<RefundTransitionsRecord> transitions(long jobId) {
         return transactions.read(sql -> sql.selectFrom(REFUND_TRANSITIONS)
                 .where(REFUND_TRANSITIONS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_TRANSITIONS.ID)
@@ -85,7 +85,7 @@ public final class Rows {
     }
 
     /** How many rows this session has read so far, of tables and indexes; for a pool of one connection. */
-    long rowsRead() {
+    public long rowsRead() {
         return transactions.read(sql -> sql.fetch("SHOW SESSION STATUS LIKE 'Handler_read%'").stream()
                 .mapToLong(counter -> Long.parseLong(counter.get(1, String.class)))
                 .sum());
@@ -99,7 +99,7 @@ public final class Rows {
     }
 
     /** The types of a refund's outgoing events, oldest first. */
-    List<String> events(long jobId) {
+    public List<String> events(long jobId) {
         return transactions.read(sql -> sql.select(OUTBOX_EVENTS.TYPE)
                 .from(OUTBOX_EVENTS)
                 .where(OUTBOX_EVENTS.JOB_ID.eq(jobId))
@@ -107,7 +107,7 @@ public final class Rows {
                 .fetch(OUTBOX_EVENTS.TYPE));
     }
 
-    String lastEvent(long jobId) {
+    public String lastEvent(long jobId) {
         return transactions.read(sql -> sql.select(OUTBOX_EVENTS.PAYLOAD)
                 .from(OUTBOX_EVENTS)
                 .where(OUTBOX_EVENTS.JOB_ID.eq(jobId))
@@ -136,7 +136,7 @@ public final class Rows {
     }
 
     /** {@code ago}: as in INTERVAL. */
-    void sendsWereBegun(long jobId, String ago) {
+    public void sendsWereBegun(long jobId, String ago) {
         execute("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
                 + " WHERE called_at IS NOT NULL AND job_id = " + jobId);
         execute("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
@@ -187,7 +187,7 @@ public final class Rows {
         execute("UPDATE provider_switches SET sends_paused = FALSE");
     }
 
-    void execute(String statement) {
+    public void execute(String statement) {
         transactions.write(sql -> sql.execute(statement));
     }
 }

@@ -20,7 +20,7 @@ import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.outbox.Outbox;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +140,7 @@ class ScaleTest {
         CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         far.calls.store(receipt);
         far.told(job, ProviderEvent.CHANGED, false);
-        new RefundQueries(far.transactions).file(request.key());
+        new RefundQueries(far.transactions).details(request.key());
         far.writes.write(fence);
     }
 

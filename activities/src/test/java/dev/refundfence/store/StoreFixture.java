@@ -47,6 +47,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.ForcedDecisions;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -63,7 +64,7 @@ import org.jooq.impl.DSL;
 
 /** A migrated schema of its own, the store over it as the application's user, and the short words that the tests are written in. */
 public final class StoreFixture implements AutoCloseable {
-    static final Scope SHOP = new Scope("shop");
+    public static final Scope SHOP = new Scope("shop");
     public static final String LEDGER = "ledger";
     public static final String ACCOUNT = "default";
     public static final ProviderContract CONTRACT = new ProviderContract(
@@ -84,18 +85,18 @@ public final class StoreFixture implements AutoCloseable {
     private static final Map<DatabaseServer, SchemaAccess> SPARE = new ConcurrentHashMap<>();
 
     private boolean reusable;
-    final DatabaseServer server;
-    final SchemaAccess access;
+    public final DatabaseServer server;
+    public final SchemaAccess access;
     public final HikariDataSource pool;
     public final Transactions transactions;
     public final Rows rows;
-    final Payments payments;
-    final RefundIntake acceptances;
+    public final Payments payments;
+    public final RefundIntake acceptances;
     public final Claims claims;
-    final FencedCalls calls;
-    final FencedWrites writes;
-    final Cancellations cancels;
-    final Resolutions resolutions;
+    public final FencedCalls calls;
+    public final FencedWrites writes;
+    public final Cancellations cancels;
+    public final Resolutions resolutions;
 
     private StoreFixture(DatabaseServer server, SchemaAccess access, HikariDataSource pool) {
         this.server = server;
@@ -137,7 +138,7 @@ public final class StoreFixture implements AutoCloseable {
         usual = server;
     }
 
-    static StoreFixture on(DatabaseServer server) {
+    public static StoreFixture on(DatabaseServer server) {
         SchemaAccess access = server.freshSchema();
         Schema.migrate(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
@@ -145,7 +146,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** The same tables, reached over that line, and by one connection: the one that is cut is the one that asked. */
-    StoreFixture over(MysqlLine line) {
+    public StoreFixture over(MysqlLine line) {
         return new StoreFixture(server, access, Databases.pool(line.through(login()), "line", 1));
     }
 
@@ -157,7 +158,7 @@ public final class StoreFixture implements AutoCloseable {
         return provider.equals(LEDGER) ? ACCOUNT : null;
     }
 
-    DatabaseLogin login() {
+    public DatabaseLogin login() {
         return login(access);
     }
 
@@ -165,27 +166,27 @@ public final class StoreFixture implements AutoCloseable {
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-    Claims claims(Duration lease) {
+    public Claims claims(Duration lease) {
         return new Claims(transactions, new Claims.Holder("worker-1", lease), StoreFixture::account);
     }
 
     /** A payment of 100.00 EUR that nobody else uses. */
-    String payment() {
+    public String payment() {
         return payment(10_000, "EUR");
     }
 
-    String payment(long capturedMinor, String currency) {
+    public String payment(long capturedMinor, String currency) {
         String id = "pay-" + NUMBER.incrementAndGet();
         payments.register(new Payment(
                 SHOP, id, new Payment.At(LEDGER, ACCOUNT, "debit-" + id), new Money(capturedMinor, currency)));
         return id;
     }
 
-    static RefundRequest request(String paymentId, long amountMinor) {
+    public static RefundRequest request(String paymentId, long amountMinor) {
         return request("refund-" + NUMBER.incrementAndGet(), paymentId, new Money(amountMinor, "EUR"));
     }
 
-    static RefundRequest request(String key, String paymentId, Money amount) {
+    public static RefundRequest request(String key, String paymentId, Money amount) {
         return new RefundRequest(
                 new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, RefundRequest.Extras.NONE);
     }
@@ -195,7 +196,7 @@ public final class StoreFixture implements AutoCloseable {
         return accepted(payment());
     }
 
-    long accepted(String paymentId) {
+    public long accepted(String paymentId) {
         RefundRequest request = request(paymentId, 1_500);
         long jobId =
                 ((AcceptAnswer.Accepted) acceptances.accept(request)).refund().jobId();
@@ -207,7 +208,7 @@ public final class StoreFixture implements AutoCloseable {
         return claim(jobId, UUID.randomUUID());
     }
 
-    ClaimAnswer claim(long jobId, UUID claimId) {
+    public ClaimAnswer claim(long jobId, UUID claimId) {
         return claims.claim(rows.key(jobId), claimId, provider -> true);
     }
 
@@ -235,22 +236,22 @@ public final class StoreFixture implements AutoCloseable {
         return claimed(lost.jobId());
     }
 
-    BeginAnswer begin(Fence fence, NextAction kind) {
+    public BeginAnswer begin(Fence fence, NextAction kind) {
         return calls.begin(fence, kind, order -> "request of " + order.providerKey());
     }
 
     /** Stores the provider's answer to this claim's call. */
-    FencedCalls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public FencedCalls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(receipt(fence, kind, outcome));
     }
 
     /** Stores how a call ended that got no answer, so that it leaves no observation. */
-    FencedCalls.Stored heard(Fence fence, ProviderOutcome outcome) {
+    public FencedCalls.Stored heard(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
     /** Begins this claim's call, stores that answer, and writes. */
-    WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
         begin(fence, kind);
         answered(fence, kind, outcome);
         return writes.write(fence);
@@ -258,22 +259,22 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Writes this decision about an open refund, whatever the evidence says. */
     public WriteAnswer write(Fence fence, Decision decision) {
-        return writes.write(fence, (refund, contract) -> decision, FencedWrites::judgeClosed);
+        return ForcedDecisions.write(writes, fence, decision);
     }
 
     /** Writes this decision about a closed refund, whatever the evidence says. */
-    WriteAnswer write(Fence fence, VerifyDecision end) {
-        return writes.write(fence, FencedWrites::judgeOpen, (refund, contract) -> end);
+    public WriteAnswer write(Fence fence, VerifyDecision end) {
+        return ForcedDecisions.write(writes, fence, end);
     }
 
     /** Takes a refund out of review, by a hint that says nothing about money. */
-    long reopened(long jobId) {
+    public long reopened(long jobId) {
         told(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
         return jobId;
     }
 
     /** Tells that a booked refund bounced, and looks it up. */
-    long returned(long jobId) {
+    public long returned(long jobId) {
         ProviderOutcome bounce = new ProviderOutcome.Failed("pr-" + jobId, "account_closed");
         told(jobId, bounce, false);
         conclude(claimed(jobId), NextAction.RECONCILE, bounce);
@@ -285,34 +286,34 @@ public final class StoreFixture implements AutoCloseable {
         return toReview(sending());
     }
 
-    ExpectedVersion toReview(Fence fence) {
+    public ExpectedVersion toReview(Fence fence) {
         write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
         rows.sendsWereBegun(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }
 
     /** A refund that was sent and booked. */
-    ExpectedVersion closedAsSucceeded() {
+    public ExpectedVersion closedAsSucceeded() {
         Fence fence = sending();
         write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return seen(fence, RefundState.SUCCEEDED);
     }
 
     /** A holder whose send was refused: only a refusal that was heard lets a begun send end as failed. */
-    Fence refused() {
+    public Fence refused() {
         Fence fence = sending();
         heard(fence, new Declined("card_gone"));
         return fence;
     }
 
     /** A refund that was sent and refused. */
-    ExpectedVersion closedAsFailed() {
+    public ExpectedVersion closedAsFailed() {
         Fence fence = refused();
         write(fence, new Decision.Fail("card_gone"));
         return seen(fence, RefundState.FAILED);
     }
 
-    static ExpectedVersion seen(Fence fence, RefundState state) {
+    public static ExpectedVersion seen(Fence fence, RefundState state) {
         return new ExpectedVersion(fence.jobId(), state, fence.attempt());
     }
 
@@ -360,7 +361,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** A fence of that row that was never given. */
-    static Fence foreign(Fence fence) {
+    public static Fence foreign(Fence fence) {
         return new Fence(fence.jobId(), new Attempt(fence.attempt().number()), UUID.randomUUID());
     }
 

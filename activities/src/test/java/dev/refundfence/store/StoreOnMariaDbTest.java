@@ -1,6 +1,24 @@
 package dev.refundfence.store;
 
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.database.TransactionTest;
+import dev.refundfence.store.intake.CancellationsTest;
+import dev.refundfence.store.intake.DailyLimitsTest;
+import dev.refundfence.store.intake.RefundIntakeTest;
+import dev.refundfence.store.job.CallResultTest;
+import dev.refundfence.store.job.ClaimsTest;
+import dev.refundfence.store.job.ClosedRefundTest;
+import dev.refundfence.store.job.EvidenceRuleTest;
+import dev.refundfence.store.job.FencedCallsTest;
+import dev.refundfence.store.job.FencedWritesTest;
+import dev.refundfence.store.job.GhostTest;
+import dev.refundfence.store.job.RateLimitedClaimsTest;
+import dev.refundfence.store.job.TransitionsTest;
+import dev.refundfence.store.operations.BookAuditTest;
+import dev.refundfence.store.operations.OverdueRefundsTest;
+import dev.refundfence.store.outbox.OutboxTest;
+import dev.refundfence.store.review.MovedMoneyTest;
+import dev.refundfence.store.review.ResolutionsTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -8,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * The store's own tests once more, on the embedded MariaDB. Not here: what only MySQL has (the server's identity, which
- * {@code DatabaseCheckTest} and {@code CostTest} ask for).
+ * {@code DatabaseChecksTest} and {@code CostTest} ask for).
  */
 @Tag("long")
 @Tag("mariadb")
@@ -25,28 +43,28 @@ class StoreOnMariaDbTest {
     }
 
     @Nested
-    class Acceptance extends AcceptanceTest {}
+    class Acceptance extends RefundIntakeTest {}
 
     @Nested
-    class Book extends BookTest {}
+    class Book extends BookAuditTest {}
 
     @Nested
-    class Call extends CallTest {}
+    class Call extends FencedCallsTest {}
 
     @Nested
-    class Cancel extends CancelTest {}
+    class Cancel extends CancellationsTest {}
 
     @Nested
-    class Claim extends ClaimTest {}
+    class Claim extends ClaimsTest {}
 
     @Nested
-    class Evidence extends EvidenceTest {}
+    class Evidence extends EvidenceRuleTest {}
 
     @Nested
     class Ghost extends GhostTest {}
 
     @Nested
-    class Lane extends LanesTest {}
+    class Lane extends RateLimitedClaimsTest {}
 
     @Nested
     class LostAck extends LostAckTest {}
@@ -58,25 +76,25 @@ class StoreOnMariaDbTest {
     class OutgoingEvents extends OutboxTest {}
 
     @Nested
-    class ResolutionByAPerson extends ResolutionTest {}
+    class ResolutionByAPerson extends ResolutionsTest {}
 
     @Nested
-    class Sweep extends SweepTest {}
+    class Sweep extends OverdueRefundsTest {}
 
     @Nested
     class Transaction extends TransactionTest {}
 
     @Nested
-    class Transition extends TransitionTest {}
+    class Transition extends TransitionsTest {}
 
     @Nested
-    class Verify extends VerifyTest {}
+    class Verify extends ClosedRefundTest {}
 
     @Nested
-    class Receipts extends ReceiptTest {}
+    class Receipts extends CallResultTest {}
 
     @Nested
-    class Write extends WriteTest {}
+    class Write extends FencedWritesTest {}
 
     @Nested
     class Limits extends DailyLimitsTest {}

@@ -9,16 +9,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs calls on threads of their own that all start at the same moment. */
-final class Together {
+public final class Together {
     private Together() {}
 
     /** Gives a lambda its type. */
-    static <T> Callable<T> call(Callable<T> call) {
+    public static <T> Callable<T> call(Callable<T> call) {
         return call;
     }
 
     /** The answers, in the order of the calls. */
-    static <T> List<T> run(List<Callable<T>> calls) {
+    public static <T> List<T> run(List<Callable<T>> calls) {
         CyclicBarrier start = new CyclicBarrier(calls.size());
         try (ExecutorService threads = Executors.newFixedThreadPool(calls.size())) {
             List<Future<T>> running = calls.stream()

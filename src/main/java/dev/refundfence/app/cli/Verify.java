@@ -4,7 +4,7 @@ import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.operations.BookDifference;
+import dev.refundfence.store.operations.BookAudit.BookDifference;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

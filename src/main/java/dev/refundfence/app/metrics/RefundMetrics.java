@@ -62,17 +62,17 @@ class RefundMetrics implements MetricListener {
     @Override
     public void hear(MetricEvent news) {
         switch (news) {
-            case MetricEvent.Asked asked -> onAsked(asked.answer());
-            case MetricEvent.ClaimAsked claim ->
+            case MetricEvent.RefundRequested asked -> onAsked(asked.answer());
+            case MetricEvent.ClaimRequested claim ->
                 count("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.CallAsked call -> onCallAsked(call.answer());
+            case MetricEvent.CallRequested call -> onCallAsked(call.answer());
             case MetricEvent.Called call -> onCalled(call);
-            case MetricEvent.WriteAsked write -> {
+            case MetricEvent.WriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     count("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
-            case MetricEvent.HeardLate late -> count("refund.stale.attempts.blocked", "cause", "receipt");
+            case MetricEvent.LateReply late -> count("refund.stale.attempts.blocked", "cause", "receipt");
             case MetricEvent.TakenOver taken -> count("refund.takeovers");
             case MetricEvent.Observed seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));

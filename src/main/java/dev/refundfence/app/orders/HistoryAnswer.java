@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.query.RefundDetails;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
                 claim.endedAs());
     }
 
-    private static Observation observation(RefundDetails.Heard heard) {
+    private static Observation observation(RefundDetails.Observation heard) {
         return new Observation(
                 heard.kind(),
                 heard.attempt(),

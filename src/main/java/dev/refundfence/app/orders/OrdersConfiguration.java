@@ -14,7 +14,7 @@ import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import jakarta.servlet.http.HttpServletRequest;

@@ -6,7 +6,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.review.RefundDetails;
+import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

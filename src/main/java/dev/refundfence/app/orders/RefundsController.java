@@ -7,8 +7,8 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.review.RefundDetails;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.RefundOrder;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Arrays;
@@ -69,7 +69,7 @@ class RefundsController {
 
     @GetMapping("/{operationKey}/history")
     HistoryAnswer history(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundDetails file = refunds.file(key(calls.client(request), operationKey));
+        RefundDetails file = refunds.details(key(calls.client(request), operationKey));
         return HistoryAnswer.of(found(file, operationKey));
     }
 

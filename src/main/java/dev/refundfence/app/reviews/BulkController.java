@@ -4,9 +4,10 @@ import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.review.OpenReview;
-import dev.refundfence.store.review.ProposalSummary;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.store.review.Reviews.ProposalSummary;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ class BulkController {
                     reviews.open(
                             new Reviews.Page(reviewReason, provider, OperatorPage.mark(cursor), Reviews.LONGEST_PAGE)),
                     Reviews.LONGEST_PAGE,
-                    last -> OperatorPage.cursor(new Reviews.Mark(last.since(), last.id())));
+                    last -> OperatorPage.cursor(new PageCursor(last.since(), last.id())));
             return new OperatorPage<>(page.items().stream().map(Target::of).toList(), page.nextCursor());
         }
 

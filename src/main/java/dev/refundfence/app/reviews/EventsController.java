@@ -2,9 +2,9 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.outbox.UndeliveredEvent;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.outbox.UndeliveredEvents;
-import dev.refundfence.store.review.Reviews.Mark;
+import dev.refundfence.store.outbox.UndeliveredEvents.UndeliveredEvent;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.Instant;
@@ -59,9 +59,9 @@ class EventsController {
         return OperatorJson.write(new Redriven(redriven, wanted.size() - redriven));
     }
 
-    private static Mark place(UndeliveredEvent event) {
+    private static PageCursor place(UndeliveredEvent event) {
         Instant time = event.deadAt() == null ? event.nextTryAt() : event.deadAt();
-        return new Mark(Objects.requireNonNull(time, "what did not arrive is dead or due"), event.id());
+        return new PageCursor(Objects.requireNonNull(time, "what did not arrive is dead or due"), event.id());
     }
 
     /** Which dead events are to be sent once more, and why. */

@@ -2,8 +2,8 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.Mark;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -34,18 +34,18 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         }
     }
 
-    static String cursor(Mark place) {
+    static String cursor(PageCursor place) {
         return place.since() + "_" + place.id();
     }
 
     /** What {@link #cursor(Mark)} wrote; null for the first page. */
-    static @Nullable Mark mark(@Nullable String cursor) {
+    static @Nullable PageCursor mark(@Nullable String cursor) {
         if (cursor == null) {
             return null;
         }
         String[] parts = cursor.split("_", 2);
         try {
-            return new Mark(Instant.parse(parts[0]), number("cursor", parts.length < 2 ? "" : parts[1]));
+            return new PageCursor(Instant.parse(parts[0]), number("cursor", parts.length < 2 ? "" : parts[1]));
         } catch (DateTimeException unreadable) {
             throw wrong("cursor must be the next_cursor of the page before");
         }

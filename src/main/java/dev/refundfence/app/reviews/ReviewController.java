@@ -7,12 +7,12 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.store.inbox.Orphan;
-import dev.refundfence.store.review.OpenReview;
-import dev.refundfence.store.review.RefundDetails;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Orphans.Orphan;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.Mark;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
@@ -58,13 +58,13 @@ class ReviewController {
         int most = OperatorPage.limit(limit);
         List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, OperatorPage.mark(cursor), most));
         return OperatorJson.write(
-                OperatorPage.of(items, most, last -> OperatorPage.cursor(new Mark(last.since(), last.id()))));
+                OperatorPage.of(items, most, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id()))));
     }
 
     @GetMapping("/refunds/{scope}/{operationKey}")
     String show(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
-        RefundDetails file = refunds.file(key);
+        RefundDetails file = refunds.details(key);
         if (file == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
         }

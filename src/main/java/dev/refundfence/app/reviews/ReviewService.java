@@ -8,7 +8,6 @@ import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.ProposalSummary;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
@@ -22,6 +21,7 @@ import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.ProposalSummary;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class ReviewService {
     Outcome resolve(RefundKey key, ResolutionBody body, String operator) {
         long attempt = body.seenAttempt();
         body.wanted();
-        Reviews.Standing standing = reviews.standing(key);
+        Reviews.Snapshot standing = reviews.snapshot(key);
         if (standing == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
         }

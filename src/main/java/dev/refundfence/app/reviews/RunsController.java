@@ -5,7 +5,7 @@ import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import io.temporal.client.WorkflowServiceException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

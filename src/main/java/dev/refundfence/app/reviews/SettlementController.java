@@ -10,7 +10,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
-import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;

@@ -9,7 +9,7 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.InboxAnswer;
+import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.conventions;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,18 +8,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The allowed direction of the packages: who may know whom, and in which packages a library may be used. */
+/** Checks which packages may depend on which, and where each library may be used. */
 class ArchitectureTest {
 
     private static final String BASE = "dev.refundfence";
+    private static final String STORE = BASE + ".store";
+
+    /** Lowest first. A package may use only the packages of lower levels. */
+    private static final List<List<String>> STORE_LEVELS = List.of(
+            List.of("database"),
+            List.of("evidence", "payment", "outbox"),
+            List.of("job"),
+            List.of("inbox", "intake"),
+            List.of("review"),
+            List.of("query", "operations"));
+
+    /** Public only so that the store's other packages can use them. */
+    private static final List<String> STORE_INTERNALS = List.of(
+            "database.DatabaseClock",
+            "database.PlainSql",
+            "evidence.EvidenceFold",
+            "evidence.NewObservation",
+            "evidence.Observation",
+            "evidence.ObservationLog",
+            "evidence.OutcomeColumns",
+            "payment.Balances",
+            "payment.Disputes",
+            "outbox.RefundEvent",
+            "job.EvidenceRule",
+            "job.Jobs",
+            "job.LockedRefund",
+            "job.LostCommits",
+            "job.RefundHistory",
+            "job.Transitions",
+            "inbox.OrphanMatcher");
+
+    private static final Pattern WRITES_REFUND_JOBS = Pattern.compile(
+            "(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*(Tables\\.)?REFUND_JOBS\\b"
+                    + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
+
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(BASE);
 
     @Test
-    void the_vocabulary_knows_nothing_but_the_jdk_and_of_it_neither_clock_nor_io() {
+    void domain_types_use_only_the_jdk_and_no_clock_or_io() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".refund")
@@ -41,7 +84,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_workflow_knows_the_contract_and_the_vocabulary_and_neither_time_nor_threads_nor_a_database() {
+    void workflow_code_uses_no_clock_threads_io_or_database() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".workflow")
@@ -49,7 +92,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         BASE + ".store..",
-                        BASE + ".observation..",
                         BASE + ".provider..",
                         BASE + ".activity..",
                         BASE + ".app..",
@@ -79,7 +121,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_store_knows_observations_and_the_vocabulary_only() {
+    void store_does_not_depend_on_providers_temporal_or_the_application() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".store..")
@@ -95,24 +137,67 @@ class ArchitectureTest {
     }
 
     @Test
-    void observations_know_the_vocabulary_only() {
-        noClasses()
+    void store_packages_depend_only_on_lower_levels() {
+        List<String> all = STORE_LEVELS.stream()
+                .flatMap(List::stream)
+                .map(name -> STORE + "." + name)
+                .toList();
+        classes()
                 .that()
-                .resideInAPackage(BASE + ".observation..")
+                .resideInAPackage(STORE + "..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        BASE + ".store..",
-                        BASE + ".provider..",
-                        BASE + ".workflow..",
-                        BASE + ".activity..",
-                        BASE + ".app..",
-                        "io.temporal..")
+                .resideInAnyPackage(all.toArray(String[]::new))
                 .check(CODE);
+        List<String> notLower = new ArrayList<>(all);
+        for (List<String> level : STORE_LEVELS) {
+            for (String name : level) {
+                String own = STORE + "." + name;
+                noClasses()
+                        .that()
+                        .resideInAPackage(own)
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(notLower.stream()
+                                .filter(other -> !other.equals(own))
+                                .toArray(String[]::new))
+                        .check(CODE);
+            }
+            level.forEach(name -> notLower.remove(STORE + "." + name));
+        }
     }
 
     @Test
-    void providers_know_the_vocabulary_only() {
+    void store_internals_are_not_used_outside_the_store() {
+        Class<?>[] internals = STORE_INTERNALS.stream()
+                .map(name -> CODE.get(STORE + "." + name).reflect())
+                .toArray(Class<?>[]::new);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(STORE + "..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(internals)
+                .check(CODE);
+    }
+
+    // Reads the sources, because ArchUnit sees neither SQL text nor arguments.
+    @Test
+    void only_the_job_package_writes_refund_jobs() throws IOException {
+        Path store =
+                Path.of(System.getProperty("refunds.home", ".."), "activities/src/main/java", STORE.replace('.', '/'));
+        List<Path> writers = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(store)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (WRITES_REFUND_JOBS.matcher(Files.readString(file)).find()) {
+                    writers.add(store.relativize(file));
+                }
+            }
+        }
+        assertThat(writers).isNotEmpty().allMatch(file -> file.startsWith("job"), "in store.job");
+    }
+
+    @Test
+    void providers_do_not_depend_on_the_store_temporal_or_the_application() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".provider..")
@@ -120,7 +205,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         BASE + ".store..",
-                        BASE + ".observation..",
                         BASE + ".workflow..",
                         BASE + ".activity..",
                         BASE + ".app..",
@@ -141,11 +225,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void jooq_is_used_only_where_statements_are_written() {
+    void jooq_is_used_only_in_the_store_and_the_sql_module() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(
-                        BASE + ".sql..", BASE + ".store..", BASE + ".observation..", BASE + ".schema..")
+                .resideOutsideOfPackages(BASE + ".sql..", BASE + ".store..", BASE + ".schema..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.jooq..")
@@ -176,7 +259,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void numbers_are_made_in_one_package() {
+    void micrometer_is_used_only_in_the_metrics_package() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(BASE + ".app.metrics..")
@@ -187,7 +270,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void features_of_the_application_never_depend_on_each_other() {
+    void application_packages_have_no_cycles_and_the_sweep_does_not_use_commands() {
         slices().matching(BASE + ".app.(*)..").should().beFreeOfCycles().check(CODE);
         noClasses()
                 .that()
@@ -205,7 +288,7 @@ class ArchitectureTest {
 
     /** For MySQL jOOQ writes them with a row alias or a list of derived columns, which the embedded MariaDB refuses. */
     @Test
-    void no_statement_uses_what_only_mysql_reads() {
+    void no_statement_uses_syntax_that_mariadb_rejects() {
         assertThat(CODE.stream()
                         .flatMap(type -> type.getMethodCallsFromSelf().stream())
                         .map(call -> call.getTarget().getFullName()))

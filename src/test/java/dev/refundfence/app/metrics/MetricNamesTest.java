@@ -10,7 +10,7 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.database.MetricEvent;
-import dev.refundfence.store.operations.Backlog;
+import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -39,12 +39,12 @@ class MetricNamesTest {
     private static final Pattern SERIES = Pattern.compile("\\brefund_[a-z_]+");
 
     private static final List<MetricEvent> EVERYTHING = List.of(
-            new MetricEvent.Asked(new AcceptAnswer.Conflict("a", "b")),
-            new MetricEvent.ClaimAsked(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
-            new MetricEvent.CallAsked(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
+            new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
+            new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
+            new MetricEvent.CallRequested(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
             new MetricEvent.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
-            new MetricEvent.WriteAsked(WriteAnswer.SUPERSEDED),
-            new MetricEvent.HeardLate(),
+            new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
+            new MetricEvent.LateReply(),
             new MetricEvent.TakenOver(),
             new MetricEvent.Observed("event", true),
             new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),

@@ -20,7 +20,7 @@ import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.store.review.RefundQueries;
+import dev.refundfence.store.query.RefundQueries;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -107,7 +107,7 @@ final class IntakeFixture implements AutoCloseable {
     }
 
     private void hear(MetricEvent news) {
-        if (news instanceof MetricEvent.Asked asked) {
+        if (news instanceof MetricEvent.RefundRequested asked) {
             counted.add(asked.answer());
             if (losesDatabase) {
                 database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));

@@ -10,7 +10,7 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.store.ObservedApplication;
+import dev.refundfence.store.database.ObservedApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

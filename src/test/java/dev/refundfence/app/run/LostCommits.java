@@ -4,7 +4,7 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.ProviderControl;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ServerIdentity;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.store.ObservedApplication;
+import dev.refundfence.store.database.ObservedApplication;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -14,7 +14,7 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.operations.BookDifference;
+import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.contract.RefundClient;

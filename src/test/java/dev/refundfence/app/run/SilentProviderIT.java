@@ -9,7 +9,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.store.ObservedApplication;
+import dev.refundfence.store.database.ObservedApplication;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * What the arguments of {@code ./refunds test} ask for.
  *
  * @param tags JUnit tag expression for the ordinary tests; empty for none
- * @param names patterns such as {@code ClaimTest#late*}; empty for all
+ * @param names patterns such as {@code ClaimsTest#late*}; empty for all
  * @param longRuns run in JVMs of their own
  * @param daily whether the long runs have their daily sizes
  * @param options for every JVM

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MetricEvent {
 
     /** A refund was asked for, by whatever door. */
-    record Asked(AcceptAnswer answer) implements MetricEvent {}
+    record RefundRequested(AcceptAnswer answer) implements MetricEvent {}
 
     /** Somebody wanted to hold a refund. */
-    record ClaimAsked(ClaimAnswer answer) implements MetricEvent {}
+    record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
 
     /** The holder of a claim wanted to begin its call. */
-    record CallAsked(BeginAnswer answer) implements MetricEvent {}
+    record CallRequested(BeginAnswer answer) implements MetricEvent {}
 
     /** One exchange with that provider took place. */
     record Called(String provider, NextAction kind, ProviderOutcome outcome) implements MetricEvent {}
 
     /** The holder of a claim wanted to write. */
-    record WriteAsked(WriteAnswer answer) implements MetricEvent {}
+    record WriteRequested(WriteAnswer answer) implements MetricEvent {}
 
     /** The reply to a call was stored whose hearer no longer holds the refund. */
-    record HeardLate() implements MetricEvent {}
+    record LateReply() implements MetricEvent {}
 
     /** A refund whose lease was over has a new holder. */
     record TakenOver() implements MetricEvent {}

@@ -30,12 +30,12 @@ public enum PausePoint {
     }
 
     /** For tests: {@code hook} runs on every thread that gets to a point, until {@link #disarm}. It may block or throw. */
-    public static void arm(Consumer<PausePoint> hook) {
+    static void arm(Consumer<PausePoint> hook) {
         armed = hook;
     }
 
     /** For tests: all points do nothing again. */
-    public static void disarm() {
+    static void disarm() {
         armed = PausePoint::pass;
     }
 

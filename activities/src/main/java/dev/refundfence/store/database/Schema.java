@@ -93,7 +93,7 @@ public final class Schema {
     }
 
     /** The schema's name in a JDBC address. */
-    public static String name(String url) {
+    static String name(String url) {
         String path = url.substring(url.indexOf('/', url.indexOf("//") + 2) + 1);
         int query = path.indexOf('?');
         String name = query < 0 ? path : path.substring(0, query);

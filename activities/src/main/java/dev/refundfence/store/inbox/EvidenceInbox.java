@@ -6,6 +6,7 @@ import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.sql.CommitUnknownException;
@@ -46,102 +47,106 @@ public final class EvidenceInbox {
      */
     public record EvidenceSource(String provider, String account, boolean isProof) {}
 
+    /** What storing an event answers. */
+    public sealed interface InboxAnswer {
+
+        /**
+         * Stored now, with the refund that it speaks of.
+         *
+         * @param observationId the row
+         * @param refund the refund
+         * @param wake whether the refund is due earlier now, so that its workflow must be woken
+         */
+        record Matched(long observationId, RefundRequest refund, boolean wake) implements InboxAnswer {}
+
+        /** Stored now, and it speaks of no refund that is known. */
+        record Unmatched(long observationId) implements InboxAnswer {}
+
+        /** The same event was stored before: nothing was done. */
+        record SeenBefore() implements InboxAnswer {}
+    }
+
     /** Stores it and lets it take effect. May be called again with the same event, also after a {@link CommitUnknownException}. */
-    public InboxAnswer store(EvidenceSource teller, ProviderEvent event) {
-        return store(new Told(teller, "event", dedupKey(teller, event.id()), event));
+    public InboxAnswer store(EvidenceSource source, ProviderEvent event) {
+        return store(source, "event", dedupKey(source, event.id()), event);
     }
 
     /** Stores a line of a settlement file, as a hint. {@code fileHash}: SHA-256 of the whole file, in hexadecimal digits. */
-    public InboxAnswer store(EvidenceSource teller, String fileHash, SettlementLine line) {
-        EvidenceSource hinting = new EvidenceSource(teller.provider(), teller.account(), false);
-        return store(new Told(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event()));
+    public InboxAnswer store(EvidenceSource source, String fileHash, SettlementLine line) {
+        EvidenceSource hinting = new EvidenceSource(source.provider(), source.account(), false);
+        return store(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event());
     }
 
     /** Stores it, and marks its payment as disputed or takes the mark off. May be repeated. Returns whether a payment changed. */
-    public boolean store(EvidenceSource teller, Dispute dispute) {
+    public boolean store(EvidenceSource source, Dispute dispute) {
         boolean changed = false;
         for (String payment : dispute.providerPaymentIds()) {
             changed |=
-                    Disputes.store(transactions, new Payment.At(teller.provider(), teller.account(), payment), dispute);
+                    Disputes.store(transactions, new Payment.At(source.provider(), source.account(), payment), dispute);
         }
         return changed;
     }
 
-    /** What was told, and by which door it came. */
-    private record Told(EvidenceSource teller, String kind, String dedupKey, ProviderEvent event) {}
-
-    private InboxAnswer store(Told told) {
+    private InboxAnswer store(EvidenceSource source, String kind, String dedupKey, ProviderEvent event) {
         try {
-            return transactions.write(sql -> insert(sql, told));
+            return transactions.write(sql -> insert(sql, source, kind, dedupKey, event));
         } catch (DuplicateKeyException seen) {
             return new InboxAnswer.SeenBefore();
         }
     }
 
-    private static InboxAnswer insert(DSLContext sql, Told told) {
-        Long jobId = find(sql, told.teller(), told.event().about());
-        return jobId == null ? unmatched(sql, told) : matched(sql, told, LockedRefund.lock(sql, jobId));
+    private static InboxAnswer insert(
+            DSLContext sql, EvidenceSource source, String kind, String dedupKey, ProviderEvent event) {
+        Long jobId = find(sql, source, event.about());
+        boolean verified = source.isProof() && jobId != null;
+        var origin = new NewObservation.Source(source.provider(), source.account(), kind, dedupKey, verified);
+        if (jobId == null) {
+            // Without a refund to compare the event with, its outcome is unknown. The payload is kept.
+            ProviderOutcome outcome =
+                    event.onlyNamesItsRefund() ? ProviderEvent.CHANGED : new Unknown("of_no_refund_known");
+            return new InboxAnswer.Unmatched(
+                    append(sql, origin, event, null, event.about().providerKey(), outcome));
+        }
+        LockedRefund refund = LockedRefund.lock(sql, jobId);
+        ProviderOutcome outcome = event.meaning().apply(refund.order());
+        long id = append(sql, origin, event, jobId, refund.row.getProviderKey(), outcome);
+        boolean wake = EvidenceRule.arrived(refund, new Observation(id, kind, null, outcome, verified, refund.now()));
+        return new InboxAnswer.Matched(id, Jobs.request(refund.row), wake);
+    }
+
+    private static long append(
+            DSLContext sql,
+            NewObservation.Source origin,
+            ProviderEvent event,
+            @Nullable Long jobId,
+            @Nullable String providerKey,
+            ProviderOutcome outcome) {
+        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(origin.kind(), jobId != null));
+        var about =
+                new NewObservation.About(jobId, null, providerKey, event.about().providerRefundId());
+        return ObservationLog.append(sql, new NewObservation(origin, about, outcome, event.reply()));
     }
 
     /** Without a lock: neither our key nor, once it is there, the provider's id of a refund ever changes. */
-    private static @Nullable Long find(DSLContext sql, EvidenceSource teller, ProviderEvent.About about) {
+    private static @Nullable Long find(DSLContext sql, EvidenceSource source, ProviderEvent.About about) {
         Long byKey = about.providerKey() == null
                 ? null
-                : find(sql, teller, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
+                : find(sql, source, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
         return byKey != null || about.providerRefundId() == null
                 ? byKey
-                : find(sql, teller, REFUND_JOBS.PROVIDER_REFUND_ID.eq(about.providerRefundId()));
+                : find(sql, source, REFUND_JOBS.PROVIDER_REFUND_ID.eq(about.providerRefundId()));
     }
 
-    private static @Nullable Long find(DSLContext sql, EvidenceSource teller, Condition named) {
+    private static @Nullable Long find(DSLContext sql, EvidenceSource source, Condition named) {
         return sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
-                .where(REFUND_JOBS.PROVIDER.eq(teller.provider()))
-                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(teller.account()))
+                .where(REFUND_JOBS.PROVIDER.eq(source.provider()))
+                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(source.account()))
                 .and(named)
                 .fetchOne(REFUND_JOBS.ID);
     }
 
-    private static InboxAnswer matched(DSLContext sql, Told told, LockedRefund refund) {
-        ProviderOutcome outcome = told.event().meaning().apply(refund.order());
-        long id = append(sql, told, new Reading(refund.row.getId(), refund.row.getProviderKey(), outcome));
-        boolean wake = EvidenceRule.arrived(
-                refund,
-                new Observation(id, told.kind(), null, outcome, told.teller().isProof(), refund.now()));
-        return new InboxAnswer.Matched(id, Jobs.request(refund.row), wake);
-    }
-
-    // What it says can be judged only against an order, and there is none; its words are kept.
-    private static InboxAnswer unmatched(DSLContext sql, Told told) {
-        Reading reading = new Reading(
-                null,
-                told.event().about().providerKey(),
-                told.event().onlyNamesItsRefund() ? ProviderEvent.CHANGED : new Unknown("of_no_refund_known"));
-        return new InboxAnswer.Unmatched(append(sql, told, reading));
-    }
-
-    /** An event as it is understood. */
-    private record Reading(@Nullable Long jobId, @Nullable String providerKey, ProviderOutcome outcome) {}
-
-    private static long append(DSLContext sql, Told told, Reading reading) {
-        EvidenceSource teller = told.teller();
-        boolean verified = teller.isProof() && reading.jobId() != null;
-        Transactions.reportAfterCommit(sql, new MetricEvent.Observed(told.kind(), reading.jobId() != null));
-        return ObservationLog.append(
-                sql,
-                new NewObservation(
-                        new NewObservation.Source(
-                                teller.provider(), teller.account(), told.kind(), told.dedupKey(), verified),
-                        new NewObservation.About(
-                                reading.jobId(),
-                                null,
-                                reading.providerKey(),
-                                told.event().about().providerRefundId()),
-                        reading.outcome(),
-                        told.event().reply()));
-    }
-
-    private static String dedupKey(EvidenceSource teller, String id) {
-        return "event/" + teller.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
+    private static String dedupKey(EvidenceSource source, String id) {
+        return "event/" + source.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
     }
 }

@@ -10,6 +10,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockedRefund;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record3;
@@ -21,14 +22,36 @@ import org.jooq.impl.DSL;
  * The refund of what was told before anybody knew whose it was. What it means was never judged, for there was no order to judge it by:
  * it stays a hint, and the next look-up tells.
  */
-public record OrphanMatcher(long observationId, long jobId, String byWhat) {
+public final class OrphanMatcher {
+
+    private final Transactions transactions;
+    private final AtomicLong scannedUpTo = new AtomicLong();
+
+    public OrphanMatcher(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Matches at most {@code limit} orphans and returns how many. Each call scans the next range of ids, because orphans grow without limit
+     * where other systems refund through the same account.
+     */
+    public int matchNext(int limit) {
+        IdRange range = transactions.read(sql -> IdRange.after(sql, scannedUpTo.get()));
+        List<Match> found = transactions.read(sql -> findMatches(sql, range, limit));
+        if (found.size() < limit) {
+            scannedUpTo.set(range.isLast() ? 0 : range.to());
+        }
+        return (int) found.stream().filter(this::store).count();
+    }
+
+    private record Match(long observationId, long jobId, String byWhat) {}
 
     /** The observations of nobody's refund whose ids follow {@code from}, up to {@code to}. */
-    public record Part(long from, long to) {
+    private record IdRange(long from, long to) {
 
         private static final int LENGTH = 10_000;
 
-        public static Part after(DSLContext sql, long from) {
+        static IdRange after(DSLContext sql, long from) {
             Long to = sql.select(PROVIDER_OBSERVATIONS.ID)
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
@@ -37,14 +60,14 @@ public record OrphanMatcher(long observationId, long jobId, String byWhat) {
                     .offset(LENGTH - 1)
                     .limit(1)
                     .fetchOne(PROVIDER_OBSERVATIONS.ID);
-            return new Part(from, to == null ? Long.MAX_VALUE : to);
+            return new IdRange(from, to == null ? Long.MAX_VALUE : to);
         }
 
-        public boolean isLast() {
+        boolean isLast() {
             return to == Long.MAX_VALUE;
         }
 
-        private Condition holds() {
+        private Condition condition() {
             return PROVIDER_OBSERVATIONS
                     .JOB_ID
                     .isNull()
@@ -54,20 +77,21 @@ public record OrphanMatcher(long observationId, long jobId, String byWhat) {
     }
 
     /** At most {@code limit} of that part that nobody stored yet, the oldest first. */
-    public static List<OrphanMatcher> found(DSLContext sql, Part part, int limit) {
+    private static List<Match> findMatches(DSLContext sql, IdRange range, int limit) {
         Condition byKey = REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY);
         Condition byId = REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID);
         // Two questions and not one with OR, so that each is answered from its own index. One that names another's key
         // is not ours by the id.
-        return sql.fetch(matched(part, byKey, "provider_key")
+        return sql.fetch(matched(range, byKey, "provider_key")
                         .union(matched(
-                                part, byId.and(PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull()), "provider_refund_id"))
+                                range, byId.and(PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull()), "provider_refund_id"))
                         .orderBy(1)
                         .limit(limit))
-                .map(Records.mapping(OrphanMatcher::new));
+                .map(Records.mapping(Match::new));
     }
 
-    private static SelectConditionStep<Record3<Long, Long, String>> matched(Part part, Condition same, String byWhat) {
+    private static SelectConditionStep<Record3<Long, Long, String>> matched(
+            IdRange range, Condition same, String byWhat) {
         return DSL.select(PROVIDER_OBSERVATIONS.ID, REFUND_JOBS.ID, DSL.inline(byWhat))
                 .from(PROVIDER_OBSERVATIONS)
                 .join(REFUND_JOBS)
@@ -76,24 +100,24 @@ public record OrphanMatcher(long observationId, long jobId, String byWhat) {
                 .and(same)
                 .leftAntiJoin(OBSERVATION_MATCHES)
                 .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(part.holds());
+                .where(range.condition());
     }
 
     /** Whether it was stored by this call; false if another instance was faster. */
-    public boolean isStored(Transactions transactions) {
+    private boolean store(Match match) {
         try {
             return transactions.write(sql -> {
-                LockedRefund refund = LockedRefund.lock(sql, jobId);
+                LockedRefund refund = LockedRefund.lock(sql, match.jobId());
                 sql.insertInto(OBSERVATION_MATCHES)
-                        .set(OBSERVATION_MATCHES.OBSERVATION_ID, observationId)
-                        .set(OBSERVATION_MATCHES.JOB_ID, jobId)
-                        .set(OBSERVATION_MATCHES.BY_WHAT, byWhat)
+                        .set(OBSERVATION_MATCHES.OBSERVATION_ID, match.observationId())
+                        .set(OBSERVATION_MATCHES.JOB_ID, match.jobId())
+                        .set(OBSERVATION_MATCHES.BY_WHAT, match.byWhat())
                         .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
                         .execute();
-                EvidenceRule.arrived(refund, refund.history().observation(observationId));
+                EvidenceRule.arrived(refund, refund.history().observation(match.observationId()));
                 return true;
             });
-        } catch (DuplicateKeyException faster) {
+        } catch (DuplicateKeyException alreadyMatched) {
             return false;
         }
     }

@@ -17,8 +17,8 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.operations.ServerIdentity;
 import java.util.Objects;
 
 /** Takes refunds back of which nothing was ever sent. Thread-safe. */
@@ -50,7 +50,7 @@ public final class Cancellations {
         return refund.row.getFirstSentAt() != null
                 || refund.history().serverChanged()
                 || EvidenceRule.hasUnreadProof(refund)
-                || (refund.status().nextAction() == NextAction.RECONCILE && ServerIdentity.isInDoubt(refund.sql));
+                || (refund.status().nextAction() == NextAction.RECONCILE && LostCommits.isInDoubt(refund.sql));
     }
 
     private static CancelAnswer whyNot(LockedRefund refund) {

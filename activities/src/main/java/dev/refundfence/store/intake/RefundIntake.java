@@ -26,8 +26,8 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.payment.Balances;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
     private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now, "
-            + ServerIdentity.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
+            + LostCommits.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -83,7 +83,7 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        transactions.report(new MetricEvent.Asked(answer));
+        transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
     }
 
@@ -94,7 +94,7 @@ public final class RefundIntake {
             return stored;
         }
         LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
-        transactions.report(new MetricEvent.Asked(refusal));
+        transactions.report(new MetricEvent.RefundRequested(refusal));
         return refusal;
     }
 
@@ -144,15 +144,15 @@ public final class RefundIntake {
         Found found = PlainSql.query(
                 sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
         PaymentsRecord payment = found == null ? null : found.payment();
-        RequestValidation admission =
+        RequestValidation validation =
                 RequestValidation.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
-        if (admission instanceof RequestValidation.Faulty faulty) {
+        if (validation instanceof RequestValidation.Invalid invalid) {
             // A key that is taken comes before every fault, so that a caller sees its real mistake.
             return TransactionResult.rollBack(
-                    Objects.requireNonNullElse(replayIfStored(sql, request), faulty.answer()));
+                    Objects.requireNonNullElse(replayIfStored(sql, request), invalid.answer()));
         }
         RefundJobsRecord row = newRow(
-                (RequestValidation.Admitted) admission,
+                (RequestValidation.Valid) validation,
                 Objects.requireNonNull(found).now(),
                 found.firstAction());
         if (refusal != null) {
@@ -168,8 +168,8 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
-    private static RefundJobsRecord newRow(RequestValidation.Admitted admitted, Instant now, String firstAction) {
-        RefundRequest request = admitted.request();
+    private static RefundJobsRecord newRow(RequestValidation.Valid valid, Instant now, String firstAction) {
+        RefundRequest request = valid.request();
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         request.extras().metadata().forEach(metadata::put);
         RefundJobsRecord row = new RefundJobsRecord();
@@ -182,10 +182,10 @@ public final class RefundIntake {
         row.setReason(request.extras().reason());
         row.setPriority(request.extras().priority());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
-        row.setProvider(admitted.payment().getProvider());
-        row.setProviderAccount(admitted.payment().getProviderAccount());
+        row.setProvider(valid.payment().getProvider());
+        row.setProviderAccount(valid.payment().getProviderAccount());
         // Made once and stored: a later change of the contract cannot rename a refund that is under way.
-        row.setProviderKey(admitted.contract().key().keyOf(request.key()).value());
+        row.setProviderKey(valid.contract().key().keyOf(request.key()).value());
         row.setAttempt(0L);
         row.setNextAction(firstAction);
         row.setNextRunAt(now);

@@ -1,21 +1,23 @@
 package dev.refundfence.store.intake;
 
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import java.util.Currency;
 import org.jspecify.annotations.Nullable;
 
 /** What a request is by itself, before circumstances are asked. Rests only on what never changes once it is stored. */
 sealed interface RequestValidation {
 
     /** Nothing is wrong with the request. */
-    record Admitted(RefundRequest request, PaymentsRecord payment, ProviderContract contract)
+    record Valid(RefundRequest request, PaymentsRecord payment, ProviderContract contract)
             implements RequestValidation {}
 
     /** A fault of the request itself: answered and never stored. */
-    record Faulty(AcceptAnswer.Refused answer) implements RequestValidation {}
+    record Invalid(AcceptAnswer.Refused answer) implements RequestValidation {}
 
     /** Longest reason, in characters; as long as its column. */
     int REASON_LENGTH = 500;
@@ -28,33 +30,33 @@ sealed interface RequestValidation {
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
         String malformed = malformed(request.extras());
         if (malformed != null) {
-            return faulty(RefusalCode.BODY_INVALID, malformed);
+            return invalid(RefusalCode.BODY_INVALID, malformed);
         }
         if (payment == null) {
-            return faulty(
+            return invalid(
                     RefusalCode.PAYMENT_UNKNOWN,
                     "payment_id: scope " + request.key().scope() + " has no payment " + request.paymentId()
                             + "; register it first");
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {
-            return faulty(
+            return invalid(
                     RefusalCode.CURRENCY_MISMATCH,
                     "currency: the payment was taken in " + payment.getCurrency() + ", not in "
                             + request.amount().currency());
         }
         if (contract == null) {
-            return faulty(
+            return invalid(
                     RefusalCode.PROVIDER_UNKNOWN,
                     "payment_id: the payment was taken with " + payment.getProvider()
                             + ", which is not configured here (refunds.providers." + payment.getProvider()
                             + "); ask again with the same key when it is");
         }
-        String amount = AmountRule.fault(request.amount(), payment.getCapturedMinor(), contract);
-        return amount == null ? new Admitted(request, payment, contract) : faulty(RefusalCode.AMOUNT_INVALID, amount);
+        String amount = amountFault(request.amount(), payment.getCapturedMinor(), contract);
+        return amount == null ? new Valid(request, payment, contract) : invalid(RefusalCode.AMOUNT_INVALID, amount);
     }
 
-    private static Faulty faulty(RefusalCode code, String message) {
-        return new Faulty(new AcceptAnswer.Refused(code, message));
+    private static Invalid invalid(RefusalCode code, String message) {
+        return new Invalid(new AcceptAnswer.Refused(code, message));
     }
 
     private static @Nullable String malformed(RefundRequest.Extras extras) {
@@ -66,5 +68,39 @@ sealed interface RequestValidation {
             return "priority must be from 1 (first) to " + LAST_PRIORITY + " (last), not " + extras.priority();
         }
         return null;
+    }
+
+    /** What is wrong with the amount, in words for people; null if nothing is. {@code captured}: what the payment took, which never changes. */
+    private static @Nullable String amountFault(Money amount, long captured, ProviderContract contract) {
+        if (amount.minor() <= 0) {
+            return "amount_minor must be more than zero, not " + amount.minor();
+        }
+        if (amount.minor() > Money.MAX_MINOR) {
+            return "amount_minor must be at most " + Money.MAX_MINOR;
+        }
+        if (!isExpressible(amount, contract)) {
+            return "amount_minor: the payment's provider takes " + amount.currency() + " only with "
+                    + contract.terms().exponents().get(amount.currency()) + " decimals, and " + amount
+                    + " has more; it is never rounded";
+        }
+        if (amount.minor() != captured && !contract.terms().partial()) {
+            return "amount_minor: the payment's provider is not known to refund a part of a payment; the whole is "
+                    + captured;
+        }
+        return null;
+    }
+
+    // More decimals at the provider than in ISO 4217 only append zeros; fewer must cut nothing but zeros.
+    private static boolean isExpressible(Money amount, ProviderContract contract) {
+        int iso = Math.max(0, Currency.getInstance(amount.currency()).getDefaultFractionDigits());
+        int surplus = iso - contract.terms().exponents().getOrDefault(amount.currency(), iso);
+        long rest = amount.minor();
+        for (int digit = 0; digit < surplus; digit++) {
+            if (rest % 10 != 0) {
+                return false;
+            }
+            rest /= 10;
+        }
+        return true;
     }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.evidence.Observation;
-import dev.refundfence.store.operations.ProviderControls;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +47,7 @@ public final class EvidenceRule {
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             String why = "evidence came that bears on the outcome";
             refund.row.setPendingReason(why);
-            Transitions.apply(refund, Cause.REOPENED, ProviderControls.OURSELVES, "reconcile: " + why);
+            Transitions.apply(refund, Cause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
         } else {
             refund.update();
         }

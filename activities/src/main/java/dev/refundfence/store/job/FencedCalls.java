@@ -23,7 +23,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.operations.ServerIdentity;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -96,7 +95,7 @@ public final class FencedCalls {
             }
             return TransactionResult.commit(refusal == null ? new Begun(refund.order()) : refusal);
         });
-        transactions.report(new MetricEvent.CallAsked(answer));
+        transactions.report(new MetricEvent.CallRequested(answer));
         return answer;
     }
 
@@ -130,7 +129,7 @@ public final class FencedCalls {
             return new Refused(Reason.DISPUTED);
         }
         if (history.serverChanged()) {
-            return new Refused(Reason.PAUSED, ServerIdentity.DATABASE_CHANGED);
+            return new Refused(Reason.PAUSED, LostCommits.DATABASE_CHANGED);
         }
         // Judged at the call itself: backoff, the gate and pauses of any length lie between a decision and its call.
         return history.facts(refund.row).isKeyTooOld(contract, refund.now()) ? new Refused(Reason.KEY_TOO_OLD) : null;
@@ -245,7 +244,7 @@ public final class FencedCalls {
                         heard));
         Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
         if (late) {
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.HeardLate());
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
         }
         // A running holder's own answer needs no mark: the next write judges all evidence, and no send comes before it.
         if (late || refund.state().isClosed()) {

@@ -64,11 +64,11 @@ public final class FencedWrites {
 
     /** Judges and writes, and so ends the claim. */
     public WriteAnswer write(Fence fence) {
-        return write(fence, FencedWrites::judgeOpen, FencedWrites::judgeClosed);
+        return write(fence, FencedWrites::decideOpen, FencedWrites::decideClosed);
     }
 
     /** With other policies, for tests that walk through every decision. */
-    public WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
+    WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
         WriteAnswer answer;
         try {
             answer = transactions.run(sql -> write(sql, fence, open, closed));
@@ -81,7 +81,7 @@ public final class FencedWrites {
                     Decision.Why.because("the provider's refund belongs to another refund already"));
             answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review, closed));
         }
-        transactions.report(new MetricEvent.WriteAsked(answer));
+        transactions.report(new MetricEvent.WriteRequested(answer));
         return answer;
     }
 
@@ -107,12 +107,12 @@ public final class FencedWrites {
                 return Verdict.RESCHEDULE;
             }
             return refund.state().isClosed()
-                    ? Verdict.of(judgeClosed(refund, contract(refund)))
-                    : Verdict.of(judgeOpen(refund, contract(refund)));
+                    ? Verdict.of(decideClosed(refund, contract(refund)))
+                    : Verdict.of(decideOpen(refund, contract(refund)));
         });
     }
 
-    public interface Policy<T> {
+    interface Policy<T> {
         T judge(LockedRefund refund, ProviderContract contract);
     }
 
@@ -126,7 +126,7 @@ public final class FencedWrites {
         return contract;
     }
 
-    public static Decision judgeOpen(LockedRefund refund, ProviderContract contract) {
+    static Decision decideOpen(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = EvidenceFold.fold(history.observations(), history.lastOutcome());
         Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
@@ -138,7 +138,7 @@ public final class FencedWrites {
                 : decision;
     }
 
-    public static VerifyDecision judgeClosed(LockedRefund refund, ProviderContract contract) {
+    static VerifyDecision decideClosed(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         Set<Observation> unread = history.unread().keySet();
         var closed = new VerifyPolicy.Closed(

@@ -14,6 +14,7 @@ import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;
+import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -65,5 +66,13 @@ public final class Jobs {
                 due == null ? null : DatabaseClock.between(now, due),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),
                 row.getProviderRefundId());
+    }
+
+    /** Records that the sweep picked these refunds. Not fenced: only the sweep reads {@code swept_at}. */
+    public static void markSwept(DSLContext sql, List<Long> ids) {
+        sql.update(REFUND_JOBS)
+                .set(REFUND_JOBS.SWEPT_AT, DatabaseClock.NOW)
+                .where(REFUND_JOBS.ID.in(ids))
+                .execute();
     }
 }

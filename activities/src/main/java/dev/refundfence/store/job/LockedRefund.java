@@ -46,7 +46,7 @@ public final class LockedRefund {
     }
 
     /** Null unless this fence holds the refund. A lease that is over and that nobody took over still belongs to its holder. */
-    public static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
+    static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
         return lock(
                 sql,
                 "id = ? AND attempt = ? AND claim_id = ?",
@@ -125,7 +125,7 @@ public final class LockedRefund {
     }
 
     /** Writes the changed columns, fenced on the state, attempt and claim that they were decided on. */
-    public void update() {
+    void update() {
         row.setUpdatedAt(now());
         List<@Nullable Object> values = new ArrayList<>();
         String text = "UPDATE refund_jobs" + PlainSql.assignments(row, values)

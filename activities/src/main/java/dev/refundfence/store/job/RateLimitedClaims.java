@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class RateLimitedClaims {
     // The fast lane draws up to this much of the budget at a time, and may use this much that nobody used before.
     private static final Duration ALLOTMENT = Duration.ofMillis(100);
-    public static final Duration ALLOTMENT_LIFE = Duration.ofMillis(200);
+    static final Duration ALLOTMENT_LIFE = Duration.ofMillis(200);
     // Temporal lets a second's worth of a gate's claims through at once.
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
     private static final Duration WHILE_LOCKED = Duration.ofMillis(10);
@@ -77,7 +77,7 @@ public final class RateLimitedClaims {
     }
 
     private ClaimAnswer counted(ClaimAnswer answer) {
-        transactions.report(new MetricEvent.ClaimAsked(answer));
+        transactions.report(new MetricEvent.ClaimRequested(answer));
         return answer;
     }
 
@@ -89,23 +89,23 @@ public final class RateLimitedClaims {
     private record Allotment(AtomicLong calls, long until) {}
 
     /** A locked row of {@code provider_budgets}. {@code debt} is negative while the budget has room; {@code price} is one call's. */
-    public record Account(Instant now, Duration debt, Duration price) {
+    record Account(Instant now, Duration debt, Duration price) {
         /** How many calls the fast lane draws after it has {@code used} so many. What it let expire would be missing for other instances. */
-        public long allotment(long used) {
+        long allotment(long used) {
             return debt.isPositive() ? 0 : Math.clamp(ALLOTMENT.dividedBy(price), 1, 2 * used);
         }
 
-        public Duration debtAfterDraw(long calls) {
+        Duration debtAfterDraw(long calls) {
             return clamp(debt, ALLOTMENT.negated(), Duration.ZERO).plus(price.multipliedBy(calls));
         }
 
         /** Bounded by an allotment and the gate's burst, so that a debt from a much lower rate ends when the rate is raised. */
-        public Duration debtAfterGate() {
+        Duration debtAfterGate() {
             return clamp(debt, Duration.ZERO, LONGEST_WAIT.plus(ALLOTMENT).plus(price))
                     .plus(price);
         }
 
-        public Duration waitForRoom() {
+        Duration waitForRoom() {
             return clamp(debt, Duration.ZERO, LONGEST_WAIT);
         }
     }

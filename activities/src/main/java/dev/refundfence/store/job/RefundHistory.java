@@ -164,7 +164,7 @@ public record RefundHistory(
     }
 
     /** What the newest claim's call came to. Only its record knows of all copies of the activity. */
-    public ProviderOutcome lastOutcome() {
+    ProviderOutcome lastOutcome() {
         Claim claim = claims.getLast();
         RefundFacts.Call call = claim.call();
         String why = Objects.requireNonNullElse(

@@ -23,20 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The one writer of state changes. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the money, the record, the event. */
 public final class Transitions {
+    /** The recorded actor of a change that the application makes by itself. */
+    public static final String SYSTEM_ACTOR = "refund-fence";
+
     private static final int REASON_LENGTH = 500;
     private static final int ACTOR_LENGTH = 128;
 
     private Transitions() {}
-
-    /**
-     * One change of state.
-     *
-     * @param actor who makes it
-     * @param reason for people; null if there is nothing to say
-     * @param moved what to book, where the table says so
-     */
-    public record Change(
-            Cause cause, String actor, @Nullable String reason, Money moved) {}
 
     /** Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and {@link Balances.NotReservedException}. */
     public static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
@@ -45,28 +38,24 @@ public final class Transitions {
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
-        effects(
-                sql,
-                row,
-                transition,
-                new Change(cause, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row)));
+        effects(sql, row, transition, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row));
     }
 
     /** For the amount that was ordered. */
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
-        apply(refund, new Change(cause, actor, reason, Jobs.amount(refund.row)));
+        apply(refund, cause, actor, reason, Jobs.amount(refund.row));
     }
 
     /** Also writes the other columns that the caller has set. */
-    public static void apply(LockedRefund refund, Change change) {
-        RefundTransitions.Row transition = RefundTransitions.of(refund.state(), change.cause());
+    public static void apply(LockedRefund refund, Cause cause, String actor, String reason, Money toBook) {
+        RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
         if (transition.to() != RefundState.RUNNING) {
-            refund.endClaim(change.cause().word());
+            refund.endClaim(cause.word());
         }
         enter(refund.row, transition.to(), refund.now());
         EvidenceRule.leaveUnread(refund, notJudged(refund.history(), transition));
         refund.update();
-        effects(refund.sql, refund.row, transition, change);
+        effects(refund.sql, refund.row, transition, actor, reason, toBook);
     }
 
     private static Collection<Observation> notJudged(RefundHistory history, RefundTransitions.Row transition) {
@@ -103,13 +92,19 @@ public final class Transitions {
         }
     }
 
-    private static void effects(DSLContext sql, RefundJobsRecord row, RefundTransitions.Row transition, Change change) {
+    private static void effects(
+            DSLContext sql,
+            RefundJobsRecord row,
+            RefundTransitions.Row transition,
+            String actor,
+            @Nullable String reason,
+            Money toBook) {
         Money moved = null;
         switch (transition.money()) {
             case NONE -> {}
             case RESERVE -> Balances.reserve(sql, row);
-            case BOOK -> moved = Balances.book(sql, row, change.moved(), row.getAmountMinor());
-            case BOOK_UNRESERVED -> moved = Balances.book(sql, row, change.moved(), 0);
+            case BOOK -> moved = Balances.book(sql, row, toBook, row.getAmountMinor());
+            case BOOK_UNRESERVED -> moved = Balances.book(sql, row, toBook, 0);
             case RELEASE -> Balances.release(sql, row);
             case REOPEN -> moved = Balances.reopen(sql, row);
         }
@@ -122,9 +117,9 @@ public final class Transitions {
                 row.getAttempt(),
                 from == null ? null : from.word(),
                 row.getState(),
-                change.cause().word(),
-                Bounded.text(change.actor(), ACTOR_LENGTH),
-                Bounded.orNull(change.reason(), REASON_LENGTH),
+                transition.cause().word(),
+                Bounded.text(actor, ACTOR_LENGTH),
+                Bounded.orNull(reason, REASON_LENGTH),
                 row.getUpdatedAt());
         if (transition.event() != null) {
             RefundEvent.publish(sql, transition.event(), row, moved);

@@ -1,11 +1,32 @@
 package dev.refundfence.store.operations;
 
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.review.Resolution;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.impl.DSL;
 
 /** Checks the books against themselves. Changes nothing. Thread-safe. */
 public final class BookAudit {
+
+    /** The amount is promised and not yet given back. */
+    private static final List<String> RESERVING =
+            List.of(RefundState.READY.word(), RefundState.RUNNING.word(), RefundState.MANUAL_REVIEW.word());
+
+    /** The money moved; in the second case it came back. */
+    private static final List<String> BOOKED = List.of(RefundState.SUCCEEDED.word(), RefundState.RETURNED.word());
 
     private final Transactions transactions;
 
@@ -15,16 +36,113 @@ public final class BookAudit {
     }
 
     /**
+     * A place where the books do not agree with themselves.
+     *
+     * @param what a column of a payment's balance; {@code payment_refunds} or the number of payments of a refund
+     * @param where the payment's or the refund's whole name
+     * @param recomputed what the other rows give; minor units
+     * @param stored what is stored; minor units
+     */
+    public record BookDifference(String what, String where, long recomputed, long stored) {}
+
+    /**
      * Recomputes each payment's balance from its refunds, and each success from its business row; empty when all agree. Each comparison
      * is one statement and so sees one moment: refunds may be written meanwhile.
      */
     public List<BookDifference> differences() {
         return transactions.read(sql -> {
-            List<BookDifference> found = new ArrayList<>(BookChecks.balances(sql));
-            found.addAll(BookChecks.successesWithoutRow(sql));
-            found.addAll(BookChecks.rowsWithoutSuccess(sql));
-            found.addAll(BookChecks.refundsWithoutPayment(sql));
+            List<BookDifference> found = new ArrayList<>(balances(sql));
+            found.addAll(successesWithoutRow(sql));
+            found.addAll(rowsWithoutSuccess(sql));
+            found.addAll(refundsWithoutPayment(sql));
             return found;
         });
+    }
+
+    private static List<BookDifference> balances(DSLContext sql) {
+        Field<BigDecimal> reserved = orZero(DSL.select(DSL.sum(REFUND_JOBS.AMOUNT_MINOR))
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.SCOPE.eq(PAYMENTS.SCOPE))
+                .and(REFUND_JOBS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .and(REFUND_JOBS.STATE.in(RESERVING)));
+        Field<BigDecimal> refunded = orZero(DSL.select(DSL.sum(Balances.COUNTED))
+                .from(PAYMENT_REFUNDS)
+                .where(PAYMENT_REFUNDS.SCOPE.eq(PAYMENTS.SCOPE))
+                .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .and(PAYMENT_REFUNDS.RETURNED_AT.isNull()));
+        Field<Long> excess = DSL.greatest(
+                DSL.inline(0L),
+                PAYMENTS.RESERVED_MINOR.plus(PAYMENTS.REFUNDED_MINOR).minus(PAYMENTS.CAPTURED_MINOR));
+        List<BookDifference> found =
+                new ArrayList<>(differing(sql, PAYMENTS.RESERVED_MINOR, reserved.coerce(Long.class)));
+        found.addAll(differing(sql, PAYMENTS.REFUNDED_MINOR, refunded.coerce(Long.class)));
+        found.addAll(differing(sql, PAYMENTS.EXCESS_MINOR, excess));
+        return found;
+    }
+
+    private static List<BookDifference> differing(DSLContext sql, Field<Long> stored, Field<Long> recomputed) {
+        return sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, recomputed, stored)
+                .from(PAYMENTS)
+                .where(stored.ne(recomputed))
+                .fetch(row -> new BookDifference(
+                        stored.getName(), "payment " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    }
+
+    private static List<BookDifference> refundsWithoutPayment(DSLContext sql) {
+        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .whereNotExists(DSL.selectOne()
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE))
+                        .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                .fetch(row ->
+                        new BookDifference("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));
+    }
+
+    /** Refunds that succeeded, but whose business row is missing or has another amount. */
+    private static List<BookDifference> successesWithoutRow(DSLContext sql) {
+        Field<Long> booked = DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, DSL.inline(0L));
+        Field<Long> moved = DSL.coalesce(confirmed(), REFUND_JOBS.AMOUNT_MINOR);
+        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, moved, booked)
+                .from(REFUND_JOBS)
+                .leftJoin(PAYMENT_REFUNDS)
+                .on(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID))
+                .where(REFUND_JOBS.STATE.in(BOOKED))
+                .and(booked.ne(moved))
+                .fetch(row -> ofRefund(row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    }
+
+    /** What a person confirmed to have moved, where that was not the ordered amount; null otherwise. */
+    private static Field<Long> confirmed() {
+        return DSL.field(DSL.select(REVIEW_RESOLUTIONS.MOVED_MINOR)
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.CONFIRM_SUCCEEDED.word()))
+                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
+    }
+
+    /** Business rows whose refund did not succeed, or of which there is none. */
+    private static List<BookDifference> rowsWithoutSuccess(DSLContext sql) {
+        return sql.select(
+                        PAYMENT_REFUNDS.JOB_ID,
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.OPERATION_KEY,
+                        PAYMENT_REFUNDS.AMOUNT_MINOR)
+                .from(PAYMENT_REFUNDS)
+                .leftJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID))
+                .where(REFUND_JOBS.ID.isNull().or(REFUND_JOBS.STATE.notIn(BOOKED)))
+                .fetch(row -> ofRefund(
+                        row.value2() == null ? "job " + row.value1() : row.value2() + "/" + row.value3(),
+                        0,
+                        row.value4()));
+    }
+
+    private static BookDifference ofRefund(String name, long recomputed, long stored) {
+        return new BookDifference("payment_refunds", "refund " + name, recomputed, stored);
+    }
+
+    private static Field<BigDecimal> orZero(Select<Record1<BigDecimal>> sum) {
+        return DSL.coalesce(DSL.field(sum), DSL.inline(BigDecimal.ZERO));
     }
 }

@@ -36,7 +36,7 @@ public final class OverdueRefunds {
 
     private final Transactions transactions;
     private final Function<String, @Nullable String> accounts;
-    private final AtomicLong lookedAt = new AtomicLong();
+    private final OrphanMatcher orphans;
     private final AtomicLong lastReview = new AtomicLong();
 
     /** {@code unanswered}: how long it has been due, if an earlier pass woke it in vain and this process could claim it; else zero. */
@@ -46,6 +46,7 @@ public final class OverdueRefunds {
     public OverdueRefunds(Transactions transactions, Function<String, @Nullable String> accounts) {
         this.accounts = accounts;
         this.transactions = transactions;
+        this.orphans = new OrphanMatcher(transactions);
     }
 
     /**
@@ -101,13 +102,7 @@ public final class OverdueRefunds {
      * @param limit the most
      */
     public int matchLater(int limit) {
-        OrphanMatcher.Part part = transactions.read(sql -> OrphanMatcher.Part.after(sql, lookedAt.get()));
-        List<OrphanMatcher> found = transactions.read(sql -> OrphanMatcher.found(sql, part, limit));
-        if (found.size() < limit) {
-            lookedAt.set(part.isLast() ? 0 : part.to());
-        }
-        return (int)
-                found.stream().filter(match -> match.isStored(transactions)).count();
+        return orphans.matchNext(limit);
     }
 
     private List<Overdue> mark(Function<DSLContext, List<Long>> page) {
@@ -121,11 +116,7 @@ public final class OverdueRefunds {
                     .forUpdate()
                     .skipLocked()
                     .fetch();
-            sql.update(REFUND_JOBS)
-                    .set(REFUND_JOBS.SWEPT_AT, DatabaseClock.NOW)
-                    .where(REFUND_JOBS.ID.in(
-                            free.stream().map(RefundJobsRecord::getId).toList()))
-                    .execute();
+            Jobs.markSwept(sql, free.stream().map(RefundJobsRecord::getId).toList());
             Instant now = DatabaseClock.read(sql);
             return free.stream()
                     .map(row -> new Overdue(Jobs.request(row), unanswered(row, now)))

@@ -7,9 +7,11 @@ import dev.refundfence.schema.tables.records.ProviderSwitchesRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.ProviderControl.By;
-import dev.refundfence.store.operations.ProviderControl.Change;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.math.BigDecimal;
+import java.time.Instant;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +21,52 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProviderControls {
 
-    /** Who switched, where no person did. */
-    public static final String OURSELVES = "refund-fence";
-
     private final Transactions transactions;
 
     /** Over the database of {@code transactions}. */
     public ProviderControls(Transactions transactions) {
         this.transactions = transactions;
+    }
+
+    /**
+     * How a provider is switched.
+     *
+     * @param provider its configured name
+     * @param sendsPaused whether no refund is sent to it; look-ups go on
+     * @param pauseReason why, in the words of whoever paused; null while sends are not paused
+     * @param callsPerSecond its budget as an operator set it; null: as configured
+     * @param changedBy who paused or resumed sends last, or switched anything first; null if nobody ever did
+     * @param changedAt when; null if nobody ever did
+     */
+    public record ProviderControl(
+            String provider,
+            boolean sendsPaused,
+            @Nullable String pauseReason,
+            @Nullable Double callsPerSecond,
+            @Nullable String changedBy,
+            @Nullable Instant changedAt) {
+
+        /** Nobody ever switched anything. */
+        static ProviderControl untouched(String provider) {
+            return new ProviderControl(provider, false, null, null, null, null);
+        }
+
+        /**
+         * What is wanted.
+         *
+         * @param sendsPaused null: as it is
+         * @param callsPerSecond more than zero; null: as it is
+         */
+        public record Change(
+                @Nullable Boolean sendsPaused, @Nullable Double callsPerSecond) {}
+
+        /**
+         * Who wants it and why, for the record.
+         *
+         * @param who at most 128 characters
+         * @param why at most 500 characters
+         */
+        public record By(String who, String why) {}
     }
 
     /** How that provider is switched now; also for one that nobody knows. */
@@ -54,7 +94,7 @@ public final class ProviderControls {
     }
 
     static TransactionResult<Boolean> pauseBecause(DSLContext sql, String reason, String provider) {
-        By by = new By(OURSELVES, reason);
+        By by = new By(Transitions.SYSTEM_ACTOR, reason);
         ProviderSwitchesRecord row = lock(sql, provider, by);
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);

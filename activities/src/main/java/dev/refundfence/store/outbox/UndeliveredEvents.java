@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.review.Reviews.Mark;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -24,13 +24,45 @@ public final class UndeliveredEvents {
         this.transactions = transactions;
     }
 
+    /**
+     * An event that has not arrived, as the desk lists it.
+     *
+     * @param id its row
+     * @param eventId its webhook-id
+     * @param type what it tells
+     * @param scope whose refund it tells of
+     * @param operationKey which one
+     * @param happenedAt when it became true
+     * @param tries how often it was tried; since it was sent once more, if it was
+     * @param trouble why the last try failed; null if none did
+     * @param nextTryAt when it is due; null if it is dead
+     * @param deadAt when it was given up; null if it is still tried
+     * @param redrivenBy who had it sent once more; null if nobody did, and so the two after it
+     * @param redrivenAt when
+     * @param redriveReason why
+     */
+    public record UndeliveredEvent(
+            long id,
+            String eventId,
+            String type,
+            String scope,
+            String operationKey,
+            Instant happenedAt,
+            int tries,
+            @Nullable String trouble,
+            @Nullable Instant nextTryAt,
+            @Nullable Instant deadAt,
+            @Nullable String redrivenBy,
+            @Nullable Instant redrivenAt,
+            @Nullable String redriveReason) {}
+
     /** Events that are still to be told, in the order in which they are due. {@code after}: where the page before ended; null for the first. */
-    public List<UndeliveredEvent> waiting(@Nullable Mark after, int limit) {
+    public List<UndeliveredEvent> waiting(@Nullable PageCursor after, int limit) {
         return page(OUTBOX_EVENTS.NEXT_TRY_AT, after, limit);
     }
 
     /** Events that were given up, the longest dead first. {@code after}: as in {@link #waiting}. */
-    public List<UndeliveredEvent> dead(@Nullable Mark after, int limit) {
+    public List<UndeliveredEvent> dead(@Nullable PageCursor after, int limit) {
         return page(OUTBOX_EVENTS.DEAD_AT, after, limit);
     }
 
@@ -57,7 +89,7 @@ public final class UndeliveredEvents {
     }
 
     /** {@code since}: set in those that are wanted, and the order of the list. */
-    private List<UndeliveredEvent> page(Field<Instant> since, @Nullable Mark after, int limit) {
+    private List<UndeliveredEvent> page(Field<Instant> since, @Nullable PageCursor after, int limit) {
         Condition behind = after == null
                 ? DSL.noCondition()
                 : since.ge(after.since()).and(since.gt(after.since()).or(OUTBOX_EVENTS.ID.gt(after.id())));

@@ -4,12 +4,14 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.job.Jobs;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -96,7 +98,7 @@ public final class Balances {
                 foreign ? job.getAmountMinor() : null,
                 job.getProviderRefundId(),
                 job.getUpdatedAt());
-        shift(sql, job, new Shift(reserved, counted));
+        shift(sql, job, reserved, counted);
         return moved;
     }
 
@@ -116,7 +118,7 @@ public final class Balances {
 
     /** Takes the promise back. Only on proof that nothing moved. */
     public static void release(DSLContext sql, RefundJobsRecord job) {
-        shift(sql, job, new Shift(job.getAmountMinor(), 0));
+        shift(sql, job, job.getAmountMinor(), 0);
     }
 
     /** Notes that what was booked came back: the payment may be refunded by as much again. Answers how much it was. */
@@ -128,43 +130,39 @@ public final class Balances {
                 .execute();
         if (rows != 1) {
             throw new IllegalStateException(
-                    "the business row of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
+                    "the business row of refund " + key(job) + " is missing: run ./refunds verify");
         }
         var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)
                 .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
                 .fetchSingle();
-        shift(sql, job, new Shift(0, -booked.value1()));
+        shift(sql, job, 0, -booked.value1());
         return new Money(booked.value2(), booked.value3());
     }
-
-    /**
-     * What changes on a payment.
-     *
-     * @param released of what was promised, how much is not promised any more
-     * @param refunded how much more was given back; negative for what came back
-     */
-    private record Shift(long released, long refunded) {}
 
     // The excess is always what is promised and given back beyond what was captured, and nothing else. If it stayed
     // when a promise is taken back, the payment would offer room that it does not have. It is the first assignment
     // because MySQL evaluates them from left to right: it must see the sums of before.
-    private static void shift(DSLContext sql, RefundJobsRecord job, Shift by) {
+    private static void shift(DSLContext sql, RefundJobsRecord job, long released, long refunded) {
         int rows = PlainSql.execute(
                 sql,
                 "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + ? - "
                         + "captured_minor), reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? "
                         + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?",
-                by.refunded() - by.released(),
-                by.released(),
-                by.refunded(),
+                refunded - released,
+                released,
+                refunded,
                 job.getScope(),
                 job.getPaymentId(),
-                by.released(),
-                -by.refunded());
+                released,
+                -refunded);
         if (rows != 1) {
-            throw new IllegalStateException("the reservation of refund " + Jobs.key(job) + " is missing on payment "
+            throw new IllegalStateException("the reservation of refund " + key(job) + " is missing on payment "
                     + job.getPaymentId() + ": run ./refunds verify");
         }
+    }
+
+    private static RefundKey key(RefundJobsRecord job) {
+        return new RefundKey(new Scope(job.getScope()), new OperationKey(job.getOperationKey()));
     }
 }

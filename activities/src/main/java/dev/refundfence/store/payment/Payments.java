@@ -2,11 +2,14 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,69 @@ public final class Payments {
     /** Over the database of {@code transactions}. */
     public Payments(Transactions transactions) {
         this.transactions = transactions;
+    }
+
+    /**
+     * A registered payment and its balance, in minor units of its currency.
+     *
+     * @param payment what was captured
+     * @param reservedMinor promised to refunds that are not closed
+     * @param refundedMinor given back
+     * @param excessMinor of what was given back, how much was more than the payment had room for
+     * @param disputed whether it accepts no refund now
+     */
+    public record StoredPayment(
+            Payment payment, long reservedMinor, long refundedMinor, long excessMinor, boolean disputed) {
+
+        /** What may still be refunded; never negative. */
+        public long refundableMinor() {
+            return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor;
+        }
+
+        static StoredPayment of(PaymentsRecord row) {
+            return new StoredPayment(
+                    new Payment(
+                            new Scope(row.getScope()),
+                            row.getPaymentId(),
+                            new Payment.At(row.getProvider(), row.getProviderAccount(), row.getProviderPaymentId()),
+                            new Money(row.getCapturedMinor(), row.getCurrency())),
+                    row.getReservedMinor(),
+                    row.getRefundedMinor(),
+                    row.getExcessMinor(),
+                    row.getDisputed());
+        }
+    }
+
+    /** What registering a payment answers. */
+    public sealed interface RegisterAnswer {
+
+        /** Stored now. */
+        record Registered(StoredPayment payment) implements RegisterAnswer {}
+
+        /** The same payment was registered before; this is how it stands. */
+        record Same(StoredPayment payment) implements RegisterAnswer {}
+
+        /** The id is taken by a payment that differs. Nothing was changed. */
+        record Conflict(StoredPayment stored) implements RegisterAnswer {}
+
+        /** The provider's payment is registered already, as {@code paymentId}; null if by another caller. Nothing was stored. */
+        record RegisteredAs(@Nullable String paymentId) implements RegisterAnswer {
+
+            /** The same for the caller. */
+            public String message() {
+                if (paymentId == null) {
+                    return "provider_payment_id is registered by another caller; only its owner can refund a payment";
+                }
+                return "provider_payment_id is registered already, as payment_id " + paymentId
+                        + "; one payment has one balance: ask for refunds of that one";
+            }
+        }
+
+        /** The provider's payment id or the currency is impossible; {@code fault} says why. Nothing was stored. */
+        record Malformed(PaymentRefusal code, String fault) implements RegisterAnswer {}
+
+        /** No provider of this name is configured here. Nothing was stored. */
+        record ProviderUnknown(String provider) implements RegisterAnswer {}
     }
 
     /** Stores the payment, or says what its id already stands for. May be called again with the same payment. */

@@ -4,6 +4,8 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code review_resolutions}. Written under the lock of the refund's row. */
-public record ProposedResolution(long id, Proposal proposal) {
+record ProposedResolution(long id, Proposal proposal) {
 
     /** What this very person proposed before in these very words, about this attempt; null if nothing. A request may be repeated. */
     static @Nullable ReviewResolutionsRecord same(DSLContext sql, Proposal proposal) {
@@ -59,7 +59,7 @@ public record ProposedResolution(long id, Proposal proposal) {
         return new ProposedResolution(id, proposal);
     }
 
-    public static @Nullable ReviewResolutionsRecord find(DSLContext sql, long id) {
+    static @Nullable ReviewResolutionsRecord find(DSLContext sql, long id) {
         return sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.ID.eq(id))
                 .fetchOne();

@@ -14,11 +14,12 @@ import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.RefundHistory;
-import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
 import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Duration;
 import org.jooq.DSLContext;
 import org.jooq.Records;
@@ -42,7 +43,7 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
             // Every send was answered with a refusal: there is nothing to wait for. But a later send may be among lost
             // commits.
             boolean inDoubt = proposal.resolution() == Resolution.CONFIRM_NOTHING_MOVED
-                    && (history.serverChanged() || ServerIdentity.needsLookUp(sql, job.getId()));
+                    && (history.serverChanged() || LostCommits.needsLookUp(sql, job.getId()));
             return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
         }
         Duration untilArrived = DatabaseClock.between(

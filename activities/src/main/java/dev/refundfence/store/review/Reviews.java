@@ -1,21 +1,21 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.inbox.Orphan;
-import dev.refundfence.store.inbox.Orphans;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -23,6 +23,7 @@ import org.jooq.Field;
 import org.jooq.Record12;
 import org.jooq.Records;
 import org.jooq.Select;
+import org.jooq.SelectField;
 import org.jooq.SelectJoinStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,16 @@ public final class Reviews {
 
     /** No page is longer, in rows. */
     public static final int LONGEST_PAGE = 500;
+
+    /** Of a row of review_resolutions that is joined with its refund. */
+    public static final SelectField<String> EFFECT = DSL.row(
+                    REVIEW_RESOLUTIONS.RESOLUTION,
+                    REFUND_JOBS.AMOUNT_MINOR,
+                    REFUND_JOBS.CURRENCY,
+                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
+                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY))
+            .mapping((word, minor, currency, movedMinor, movedCurrency) ->
+                    Resolution.of(word).effect(new Money(minor, currency), new Money(movedMinor, movedCurrency)));
 
     private static final Field<Long> AGE = DSL.field(
             "TIMESTAMPDIFF(SECOND, {0}, {1})", REFUND_JOBS.ID.getDataType(), REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
@@ -57,11 +68,48 @@ public final class Reviews {
     public record Page(
             @Nullable String reason,
             @Nullable String provider,
-            @Nullable Mark after,
+            @Nullable PageCursor after,
             int limit) {}
 
-    /** A place in the list, which is in the order of both. */
-    public record Mark(Instant since, long id) {}
+    /**
+     * A refund about which a person must decide or know, as the desk lists it.
+     *
+     * @param id the refund's row
+     * @param scope the caller whose refund it is
+     * @param operationKey the caller's name of it
+     * @param provider where it was ordered
+     * @param amountMinor what was ordered, in minor units
+     * @param currency its ISO 4217 code
+     * @param state where it stands: {@code manual_review}, or closed
+     * @param reason the code of the question
+     * @param attempt its newest claim: what a resolution is fenced on
+     * @param since since when it stands so
+     * @param ageSeconds how long that is, by the database's clock
+     * @param awaitingApproval the newest resolution that was proposed for it as it stands and waits for another person; null if none
+     */
+    public record OpenReview(
+            long id,
+            String scope,
+            String operationKey,
+            String provider,
+            long amountMinor,
+            String currency,
+            String state,
+            String reason,
+            long attempt,
+            Instant since,
+            long ageSeconds,
+            @Nullable Long awaitingApproval) {
+
+        /** What was heard about a refund that is booked as failed: the money moved all the same. */
+        public static final String SUCCEEDED_AFTER_FAILED = "succeeded_after_failed";
+
+        /** What was told about a refund that is booked as succeeded: the success of another one under its key. */
+        public static final String PAID_TWICE = new VerifyDecision.PaidTwice().word();
+
+        /** What was told about a refund that is closed, and that no look-up ever confirmed. */
+        public static final String LATE_EVIDENCE_UNCONFIRMED = new VerifyDecision.GivenUp().word();
+    }
 
     /** A page of refunds about which a person must decide or know, the oldest first. */
     public List<OpenReview> open(Page page) {
@@ -76,7 +124,7 @@ public final class Reviews {
             Condition wanted = DSL.and(
                     equalIfGiven(reviews.field("reason", String.class), page.reason()),
                     equalIfGiven(reviews.field("provider", String.class), page.provider()));
-            Mark after = page.after();
+            PageCursor after = page.after();
             return sql.selectFrom(reviews)
                     .where(wanted)
                     .and(after == null ? DSL.noCondition() : DSL.row(since, id).gt(after.since(), after.id()))
@@ -86,6 +134,19 @@ public final class Reviews {
         });
     }
 
+    /** A proposal as its approver sees it. None of it ever changes. {@code effect}: what it does to the money, as {@code send 15.00 EUR}. */
+    public record ProposalSummary(
+            long id,
+            String scope,
+            String operationKey,
+            String provider,
+            String resolution,
+            String effect,
+            @Nullable String providerRefundId,
+            String evidence,
+            String reason,
+            String proposedBy) {}
+
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(List<Long> ids) {
         return transactions.read(sql -> sql.select(
@@ -94,7 +155,7 @@ public final class Reviews {
                         REFUND_JOBS.OPERATION_KEY,
                         REFUND_JOBS.PROVIDER,
                         REVIEW_RESOLUTIONS.RESOLUTION,
-                        RefundDetailsReader.EFFECT,
+                        EFFECT,
                         REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
                         REVIEW_RESOLUTIONS.EVIDENCE,
                         REVIEW_RESOLUTIONS.REASON,
@@ -108,12 +169,12 @@ public final class Reviews {
     }
 
     /** How that refund stands, to be resolved as it was seen under {@code attempt}; null if there is none. */
-    public @Nullable Standing standing(RefundKey key) {
+    public @Nullable Snapshot snapshot(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord refund = Jobs.find(sql, key);
             return refund == null
                     ? null
-                    : new Standing(
+                    : new Snapshot(
                             new ExpectedVersion(
                                     refund.getId(),
                                     RefundState.of(refund.getState()),
@@ -124,28 +185,11 @@ public final class Reviews {
     }
 
     /** How a refund stands, and what was ordered in minor units. */
-    public record Standing(ExpectedVersion seen, long amountMinor, String currency) {}
+    public record Snapshot(ExpectedVersion seen, long amountMinor, String currency) {}
 
     /** A page of what was told of refunds that are none of ours, the oldest first. {@code after}: the last id of the page before, or 0. */
     public List<Orphan> orphans(long after, int limit) {
-        return transactions.read(sql -> sql.select(
-                        PROVIDER_OBSERVATIONS.ID,
-                        PROVIDER_OBSERVATIONS.PROVIDER,
-                        PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
-                        PROVIDER_OBSERVATIONS.KIND,
-                        PROVIDER_OBSERVATIONS.PROVIDER_KEY,
-                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
-                        PROVIDER_OBSERVATIONS.STATUS_WORD,
-                        PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
-                        PROVIDER_OBSERVATIONS.CURRENCY,
-                        PROVIDER_OBSERVATIONS.HEARD_AT,
-                        DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, LONGEST_PAYLOAD))
-                .from(PROVIDER_OBSERVATIONS)
-                .where(Orphans.IS_OPEN)
-                .and(PROVIDER_OBSERVATIONS.ID.gt(after))
-                .orderBy(PROVIDER_OBSERVATIONS.ID)
-                .limit(limit)
-                .fetch(Records.mapping(Orphan::new)));
+        return transactions.read(sql -> Orphans.page(sql, after, limit));
     }
 
     /** Takes these orphans off the list; the evidence stays. Passes over ids that are not on it, so it may be repeated. Returns how many were. */

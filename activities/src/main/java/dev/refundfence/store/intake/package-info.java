@@ -1,0 +1,5 @@
+/** Accepts each refund once, and cancels refunds that were never sent. */
+@NullMarked
+package dev.refundfence.store.intake;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Provider controls, adoption of a database server, overdue refunds, backlog counts and the audit of the books. */
+@NullMarked
+package dev.refundfence.store.operations;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,271 @@
+package dev.refundfence.store.query;
+
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.review.Reviews;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Record2;
+import org.jooq.Records;
+import org.jooq.SelectField;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Looks refunds up for people and for their callers. Nothing decides from what is read here. Thread-safe. */
+public final class RefundQueries {
+
+    /** The longest page. */
+    public static final int LONGEST_PAGE = 500;
+
+    // A refund with more than this in one list is itself a fault to be looked at in the database.
+    private static final int MOST = 1_000;
+
+    /** The newest that the provider told of a refund. */
+    private static final Field<String> BANK_REFERENCE = DSL.field(DSL.select(PROVIDER_OBSERVATIONS.BANK_REFERENCE)
+            .from(PROVIDER_OBSERVATIONS)
+            .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(REFUND_JOBS.PROVIDER_ACCOUNT))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(REFUND_JOBS.PROVIDER_REFUND_ID))
+            .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
+            .limit(DSL.inline(1)));
+
+    /** A refund's row as people see it, as one column. */
+    private static final SelectField<RefundDetails.Refund> REFUND = DSL.row(
+                    REFUND_JOBS.OPERATION_KEY,
+                    REFUND_JOBS.SCOPE,
+                    REFUND_JOBS.PAYMENT_ID,
+                    REFUND_JOBS.PROVIDER,
+                    REFUND_JOBS.AMOUNT_MINOR,
+                    Balances.booked(REFUND_JOBS.ID),
+                    Balances.otherCurrency(REFUND_JOBS.ID),
+                    REFUND_JOBS.CURRENCY,
+                    REFUND_JOBS.STATE,
+                    REFUND_JOBS.NEXT_ACTION,
+                    REFUND_JOBS.ATTEMPT,
+                    REFUND_JOBS.PENDING_REASON,
+                    REFUND_JOBS.REVIEW_REASON,
+                    REFUND_JOBS.FAILURE_CODE,
+                    REFUND_JOBS.PROVIDER_KEY,
+                    REFUND_JOBS.PROVIDER_REFUND_ID,
+                    BANK_REFERENCE,
+                    REFUND_JOBS.FIRST_SENT_AT,
+                    REFUND_JOBS.NEXT_RUN_AT,
+                    REFUND_JOBS.CREATED_AT,
+                    REFUND_JOBS.UPDATED_AT,
+                    REFUND_JOBS.CLOSED_AT)
+            .mapping(RefundDetails.Refund::new);
+
+    private final Transactions transactions;
+
+    /** Over the database of {@code transactions}. */
+    public RefundQueries(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Which refunds, newest first.
+     *
+     * @param scope whose
+     * @param state only those in this state; null for all
+     * @param paymentId only those of this payment; null for all
+     * @param provider only those of this provider; null for all
+     * @param providerRefundId only those that the provider knows by this id; null for all
+     * @param bankReference only those that the customer's bank knows by this; null for all
+     * @param before only those older than the one with this number; null for the first page
+     * @param limit the longest page, 1 to {@link #LONGEST_PAGE}
+     */
+    public record Page(
+            Scope scope,
+            @Nullable RefundState state,
+            @Nullable String paymentId,
+            @Nullable String provider,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference,
+            @Nullable Long before,
+            int limit) {}
+
+    /** What a page holds; {@code next} is where the next one goes on, null on the last. */
+    public record Listing(
+            List<RefundDetails.Refund> items, @Nullable Long next) {}
+
+    /** The refund as it stands; null if this caller has none of that key. */
+    public RefundDetails.@Nullable Refund find(RefundKey key) {
+        return transactions.read(
+                sql -> sql.select(REFUND).from(REFUND_JOBS).where(Jobs.is(key)).fetchOne(Record1::value1));
+    }
+
+    /** Everything about that refund; null if there is none. */
+    public @Nullable RefundDetails details(RefundKey key) {
+        return transactions.read(sql -> {
+            RefundJobsRecord refund = Jobs.find(sql, key);
+            return refund == null ? null : details(sql, refund.getId());
+        });
+    }
+
+    /** The request that a refund came from, for whoever wakes its workflow. */
+    public RefundRequest request(long jobId) {
+        return transactions.read(sql -> Jobs.request(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId))));
+    }
+
+    /** As {@link #request(long)}, of a refund that is stored. */
+    public RefundRequest request(RefundKey key) {
+        return transactions.read(
+                sql -> Jobs.request(Objects.requireNonNull(Jobs.find(sql, key), "refunds are never deleted")));
+    }
+
+    /** A page of a caller's refunds. */
+    public Listing list(Page page) {
+        // One more than asked for tells whether another page follows.
+        Map<Long, RefundDetails.Refund> found = transactions.read(sql -> sql.select(REFUND_JOBS.ID, REFUND)
+                .from(REFUND_JOBS)
+                .where(which(page))
+                .orderBy(REFUND_JOBS.ID.desc())
+                .limit(page.limit() + 1)
+                .fetchMap(Record2::value1, Record2::value2));
+        List<Long> numbers = found.keySet().stream().limit(page.limit()).toList();
+        return new Listing(
+                numbers.stream().map(found::get).toList(), found.size() > page.limit() ? numbers.getLast() : null);
+    }
+
+    private static Condition which(Page page) {
+        Condition which = REFUND_JOBS.SCOPE.eq(page.scope().value());
+        if (page.state() != null) {
+            which = which.and(REFUND_JOBS.STATE.eq(page.state().word()));
+        }
+        if (page.paymentId() != null) {
+            which = which.and(REFUND_JOBS.PAYMENT_ID.eq(page.paymentId()));
+        }
+        if (page.provider() != null) {
+            which = which.and(REFUND_JOBS.PROVIDER.eq(page.provider()));
+        }
+        if (page.providerRefundId() != null) {
+            which = which.and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(page.providerRefundId()));
+        }
+        if (page.bankReference() != null) {
+            which = which.and(
+                    DSL.row(REFUND_JOBS.PROVIDER, REFUND_JOBS.PROVIDER_ACCOUNT, REFUND_JOBS.PROVIDER_REFUND_ID)
+                            .in(DSL.select(
+                                            PROVIDER_OBSERVATIONS.PROVIDER,
+                                            PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
+                                            PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)
+                                    .from(PROVIDER_OBSERVATIONS)
+                                    .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.eq(page.bankReference()))));
+        }
+        return page.before() == null ? which : which.and(REFUND_JOBS.ID.lt(page.before()));
+    }
+
+    private static RefundDetails details(DSLContext sql, long jobId) {
+        return new RefundDetails(
+                sql.select(REFUND)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.eq(jobId))
+                        .fetchSingle(Record1::value1),
+                claims(sql, jobId),
+                evidence(sql, jobId),
+                transitions(sql, jobId),
+                resolutions(sql, jobId));
+    }
+
+    private static List<RefundDetails.Claim> claims(DSLContext sql, long jobId) {
+        return sql.select(
+                        REFUND_ATTEMPTS.ATTEMPT,
+                        REFUND_ATTEMPTS.KIND,
+                        REFUND_ATTEMPTS.CLAIMED_AT,
+                        REFUND_ATTEMPTS.CALLED_AT,
+                        REFUND_ATTEMPTS.HEARD,
+                        REFUND_ATTEMPTS.ENDED_AT,
+                        REFUND_ATTEMPTS.ENDED_AS,
+                        REFUND_ATTEMPTS.WORKER)
+                .from(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT)
+                .limit(MOST)
+                .fetch(Records.mapping(RefundDetails.Claim::new));
+    }
+
+    private static List<RefundDetails.Observation> evidence(DSLContext sql, long jobId) {
+        return sql.select(
+                        PROVIDER_OBSERVATIONS.ID,
+                        PROVIDER_OBSERVATIONS.KIND,
+                        PROVIDER_OBSERVATIONS.ATTEMPT,
+                        PROVIDER_OBSERVATIONS.OUTCOME,
+                        PROVIDER_OBSERVATIONS.DETAIL,
+                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
+                        PROVIDER_OBSERVATIONS.STATUS_WORD,
+                        PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
+                        PROVIDER_OBSERVATIONS.CURRENCY,
+                        PROVIDER_OBSERVATIONS.VERIFIED,
+                        DSL.field(DSL.exists(DSL.selectOne()
+                                .from(UNREAD_EVIDENCE)
+                                .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId))
+                                .and(UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))),
+                        PROVIDER_OBSERVATIONS.HEARD_AT,
+                        DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
+                .from(PROVIDER_OBSERVATIONS)
+                .where(ObservationLog.isAbout(jobId))
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .limit(MOST)
+                .fetch(Records.mapping(RefundDetails.Observation::new));
+    }
+
+    private static List<RefundDetails.Transition> transitions(DSLContext sql, long jobId) {
+        return sql.select(
+                        REFUND_TRANSITIONS.FROM_STATE,
+                        REFUND_TRANSITIONS.TO_STATE,
+                        REFUND_TRANSITIONS.ATTEMPT,
+                        REFUND_TRANSITIONS.CAUSE,
+                        REFUND_TRANSITIONS.ACTOR,
+                        REFUND_TRANSITIONS.REASON,
+                        REFUND_TRANSITIONS.AT)
+                .from(REFUND_TRANSITIONS)
+                .where(REFUND_TRANSITIONS.JOB_ID.eq(jobId))
+                .orderBy(REFUND_TRANSITIONS.ID)
+                .limit(MOST)
+                .fetch(Records.mapping(RefundDetails.Transition::new));
+    }
+
+    private static List<RefundDetails.Resolved> resolutions(DSLContext sql, long jobId) {
+        return sql.select(
+                        REVIEW_RESOLUTIONS.ID,
+                        REVIEW_RESOLUTIONS.ATTEMPT,
+                        REVIEW_RESOLUTIONS.RESOLUTION,
+                        Reviews.EFFECT,
+                        REVIEW_RESOLUTIONS.EVIDENCE,
+                        REVIEW_RESOLUTIONS.REASON,
+                        REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
+                        REVIEW_RESOLUTIONS.MOVED_MINOR,
+                        REVIEW_RESOLUTIONS.PROPOSED_BY,
+                        REVIEW_RESOLUTIONS.PROPOSED_AT,
+                        REVIEW_RESOLUTIONS.APPROVED_BY,
+                        REVIEW_RESOLUTIONS.APPROVED_AT,
+                        REVIEW_RESOLUTIONS.APPLIED_AT)
+                .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(jobId))
+                // The newest is the one to approve: it must not be cut off.
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(MOST)
+                .fetch(Records.mapping(RefundDetails.Resolved::new))
+                .reversed();
+    }
+}

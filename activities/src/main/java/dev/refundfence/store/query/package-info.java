@@ -1,0 +1,5 @@
+/** Read-only views of refunds for the HTTP API and the command line. */
+@NullMarked
+package dev.refundfence.store.query;
+
+import org.jspecify.annotations.NullMarked;

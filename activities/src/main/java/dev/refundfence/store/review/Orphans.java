@@ -1,0 +1,109 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
+import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+
+import dev.refundfence.schema.tables.ProviderObservations;
+import dev.refundfence.store.database.DatabaseClock;
+import java.time.Instant;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Evidence that belongs to no refund of ours and that nothing has explained. */
+public final class Orphans {
+    private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
+
+    // Somebody else's refund that moved no money in the end.
+    private static final Condition CAME_TO_NOTHING =
+            SAME.KIND.eq("event").and(SAME.PROVIDER_KEY.isNull()).and(SAME.STATUS_WORD.in("failed", "canceled"));
+
+    /** Of a row of {@code provider_observations}. What explains one report of a provider's refund explains all of them. */
+    public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
+            .JOB_ID
+            .isNull()
+            .andNotExists(DSL.selectOne()
+                    .from(OBSERVATION_MATCHES)
+                    .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
+            .andNot(isDismissed(PROVIDER_OBSERVATIONS))
+            .andNotExists(DSL.selectOne()
+                    .from(SAME)
+                    .where(SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                    .and(SAME.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                    .and(SAME.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                    .and(CAME_TO_NOTHING.or(isDismissed(SAME))));
+
+    private Orphans() {}
+
+    /**
+     * What a provider told of a refund that is none of ours.
+     *
+     * @param id the observation
+     * @param provider who told it
+     * @param account the merchant account it belongs to
+     * @param kind by which door it came
+     * @param providerKey the merchant reference that it names; null if none
+     * @param providerRefundId the provider's id that it names; null if none was understood
+     * @param statusWord the provider's word for how it stands; null if none
+     * @param amountMinor what it says was refunded, in minor units; null if it does not say
+     * @param currency of that amount; null with it
+     * @param heardAt when
+     * @param payload its words, cut after {@link Reviews#LONGEST_PAYLOAD} characters
+     */
+    public record Orphan(
+            long id,
+            String provider,
+            String account,
+            String kind,
+            @Nullable String providerKey,
+            @Nullable String providerRefundId,
+            @Nullable String statusWord,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            Instant heardAt,
+            String payload) {}
+
+    static List<Orphan> page(DSLContext sql, long after, int limit) {
+        return sql.select(
+                        PROVIDER_OBSERVATIONS.ID,
+                        PROVIDER_OBSERVATIONS.PROVIDER,
+                        PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
+                        PROVIDER_OBSERVATIONS.KIND,
+                        PROVIDER_OBSERVATIONS.PROVIDER_KEY,
+                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
+                        PROVIDER_OBSERVATIONS.STATUS_WORD,
+                        PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
+                        PROVIDER_OBSERVATIONS.CURRENCY,
+                        PROVIDER_OBSERVATIONS.HEARD_AT,
+                        DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
+                .from(PROVIDER_OBSERVATIONS)
+                .where(IS_OPEN)
+                .and(PROVIDER_OBSERVATIONS.ID.gt(after))
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .limit(limit)
+                .fetch(Records.mapping(Orphan::new));
+    }
+
+    static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
+        return sql.insertInto(
+                        DISMISSED_ORPHANS,
+                        DISMISSED_ORPHANS.OBSERVATION_ID,
+                        DISMISSED_ORPHANS.DISMISSED_BY,
+                        DISMISSED_ORPHANS.REASON,
+                        DISMISSED_ORPHANS.AT)
+                .select(DSL.select(PROVIDER_OBSERVATIONS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
+                        .from(PROVIDER_OBSERVATIONS)
+                        .where(PROVIDER_OBSERVATIONS.ID.in(ids))
+                        .and(IS_OPEN))
+                .execute();
+    }
+
+    private static Condition isDismissed(ProviderObservations observation) {
+        return DSL.exists(
+                DSL.selectOne().from(DISMISSED_ORPHANS).where(DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID)));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.refundfence.store.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.MetricEvent.Swept;
+import dev.refundfence.store.database.MetricEvent.TakenOver;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Who counts hears of what is committed, and can break nothing. */
+@Tag("service")
+class MetricListenerTest {
+
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void what_is_rolled_back_is_not_told_and_what_is_committed_is_told_afterwards() {
+        List<MetricEvent> heard = new ArrayList<>();
+        Transactions transactions = new Transactions(store.pool, heard::add);
+
+        transactions.run(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
+            return TransactionResult.rollBack("no");
+        });
+        assertThat(heard).isEmpty();
+
+        List<MetricEvent> heardInside = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
+            return List.copyOf(heard);
+        });
+        assertThat(heardInside).isEmpty();
+        assertThat(heard).containsExactly(new TakenOver());
+    }
+
+    @Test
+    void listener_that_throws_changes_no_answer() {
+        Transactions transactions = new Transactions(store.pool, news -> {
+            throw new IllegalStateException("the numbers are broken");
+        });
+
+        String answer = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new TakenOver());
+            return "done";
+        });
+        transactions.report(new Swept());
+
+        assertThat(answer).isEqualTo("done");
+    }
+}

@@ -1,0 +1,149 @@
+package dev.refundfence.store.inbox;
+
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderEvent.About;
+import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
+import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer.Unmatched;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Reviews;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A webhook can overtake our knowing whose it is: it is kept, and matched when a key or an id turns up. */
+@Tag("service")
+class OrphanMatcherTest {
+
+    private static final EvidenceSource LEDGER = new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+
+    private StoreFixture store;
+    private OverdueRefunds sweeps;
+
+    @BeforeEach
+    void migrate() {
+        store = StoreFixture.shared();
+        sweeps = new OverdueRefunds(store.transactions, StoreFixture::account);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void what_names_only_the_providers_id_is_matched_when_the_id_turns_up() {
+        Fence fence = store.sending();
+        long told = told(LEDGER, null, "pr-" + fence.jobId());
+        assertThat(sweeps.matchLater(10)).isZero();
+
+        idTurnsUp(fence);
+
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
+        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
+        assertThat(new Reviews(store.transactions).orphans(0, 10)).isEmpty();
+        assertThat(store.rows.history(fence.jobId()).observations())
+                .singleElement()
+                .satisfies(hint -> assertThat(hint.verified()).isFalse());
+    }
+
+    @Test
+    void change_that_was_told_before_a_success_was_booked_makes_its_look_up_due() {
+        Fence fence = store.held();
+        new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
+        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
+    }
+
+    @Test
+    void what_was_matched_once_is_not_matched_again() {
+        Fence fence = store.sending();
+        told(LEDGER, null, "pr-" + fence.jobId());
+        idTurnsUp(fence);
+
+        List<Object> answers = Together.run(Collections.nCopies(8, () -> sweeps.matchLater(10)));
+
+        assertThat(answers.stream().mapToInt(Integer.class::cast).sum()).isEqualTo(1);
+        assertThat(store.rows.unread(fence.jobId())).hasSize(1);
+    }
+
+    @Test
+    void another_accounts_id_and_an_id_beside_anothers_key_are_not_ours() {
+        Fence fence = store.sending();
+        String id = "pr-" + fence.jobId();
+        told(new EvidenceSource(StoreFixture.LEDGER, "another", false), null, id);
+        told(LEDGER, "anothers-key", id);
+        idTurnsUp(fence);
+
+        assertThat(sweeps.matchLater(10)).isZero();
+        assertThat(store.rows.unread(fence.jobId())).isEmpty();
+    }
+
+    @Test
+    void what_is_ours_is_found_behind_ten_thousand_that_are_nobodys() {
+        Fence fence = store.sending();
+        String id = "pr-" + fence.jobId();
+        long first = told(LEDGER, null, "pr-nobodys");
+        store.rows.execute(
+                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id,"
+                        + " outcome, verified, payload, heard_at)"
+                        + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 100)"
+                        + " SELECT provider, provider_account, UUID(), kind, UUID(), outcome, verified, payload, heard_at"
+                        + " FROM provider_observations, number, number more WHERE id = " + first);
+        told(LEDGER, null, id);
+        idTurnsUp(fence);
+
+        assertThat(sweeps.matchLater(10)).as("the first ten thousand").isZero();
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+    }
+
+    @Test
+    void page_is_no_longer_than_asked_for() {
+        Fence fence = store.sending();
+        String id = "pr-" + fence.jobId();
+        told(LEDGER, null, id);
+        told(LEDGER, null, id);
+        idTurnsUp(fence);
+
+        assertThat(sweeps.matchLater(1)).isEqualTo(1);
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        List<String> byWhat = store.transactions.read(
+                sql -> sql.selectFrom(OBSERVATION_MATCHES).fetch(OBSERVATION_MATCHES.BY_WHAT));
+        assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");
+    }
+
+    private long told(EvidenceSource teller, @Nullable String key, String id) {
+        ProviderEvent event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new About(key, id),
+                order -> new Succeeded(id),
+                new Reply("OK", null, "{}"));
+        return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
+    }
+
+    private void idTurnsUp(Fence fence) {
+        store.write(
+                fence,
+                new Decision.Reschedule(
+                        NextAction.RECONCILE, Duration.ofHours(1), new Why("pending", "pr-" + fence.jobId())));
+    }
+}

@@ -1,0 +1,123 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.refund.NextAction.RECONCILE;
+import static dev.refundfence.refund.NextAction.SEND;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome.NotFound;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ProviderOutcome.Pending;
+import dev.refundfence.refund.RefundFacts;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.Observation;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** How the end of a call is stored. */
+@Tag("service")
+public class CallResultTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void receipt_is_stored_once_as_a_proof_and_in_the_claims_record() {
+        Fence fence = store.sending();
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+                .isEqualTo(FencedCalls.Stored.SEEN_BEFORE);
+        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("succeeded");
+        var row = store.transactions.read(
+                sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
+        assertThat(row.getVerified()).isTrue();
+        assertThat(row.getProviderKey()).isEqualTo(store.rows.job(fence.jobId()).getProviderKey());
+        assertThat(row.getPayload()).isEqualTo("{\"ok\":true}");
+    }
+
+    @Test
+    void receipt_of_a_holder_that_died_before_its_write_is_judged_by_its_successor() {
+        Fence dead = store.sending();
+        store.answered(dead, SEND, StoreFixture.succeeded(dead));
+        assertThat(store.conclude(store.takenOver(dead), RECONCILE, new NotFound("by key"))
+                        .refund()
+                        .state())
+                .isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    @Test
+    void late_receipt_is_kept_unread_and_moves_nothing() {
+        Fence zombie = store.sending();
+        store.takenOver(zombie);
+        RefundJobsRecord before = store.rows.job(zombie.jobId());
+        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(FencedCalls.Stored.LATE);
+        assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
+        assertThat(store.rows.unread(zombie.jobId())).hasSize(1);
+    }
+
+    @Test
+    void receipt_whose_row_number_means_another_refund_after_a_restore_goes_by_its_key() {
+        Fence other = store.sending();
+        long restored = store.accepted();
+        assertThat(store.calls.store(success(store.rows.key(restored), StoreFixture.foreign(other))))
+                .isEqualTo(FencedCalls.Stored.LATE);
+        assertThat(store.rows.observations(other.jobId())).isEmpty();
+        assertThat(store.rows.attempt(other).getHeard()).isNull();
+        assertThat(store.rows.job(restored).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.writes.write(store.claimed(restored)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    @Test
+    void receipt_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
+        Fence other = store.sending();
+        RefundKey lost = StoreFixture.request("pay-lost", 1).key();
+        assertThat(store.calls.store(success(lost, StoreFixture.foreign(other))))
+                .isEqualTo(FencedCalls.Stored.NO_REFUND);
+        assertThat(store.rows.observations(other.jobId())).isEmpty();
+    }
+
+    @Test
+    void receipts_of_two_claims_with_the_same_attempt_are_both_kept() {
+        Fence fence = store.sending();
+        store.answered(StoreFixture.foreign(fence), SEND, new NotSent("rate_limited"));
+        assertThat(store.rows.attempt(fence).getHeard()).isNull();
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
+    }
+
+    @Test
+    void history_holds_all_claims_all_evidence_and_what_is_unread() {
+        Fence fence = store.takenOver(store.sending());
+        store.begin(fence, RECONCILE);
+        store.answered(fence, RECONCILE, new Pending("pr-1", "in_transit"));
+        long hint = store.told(fence.jobId(), ProviderEvent.CHANGED, false);
+
+        RefundHistory history = store.rows.history(fence.jobId());
+        RefundFacts facts = history.facts(store.rows.job(fence.jobId()));
+        assertThat(facts.action()).isEqualTo(RECONCILE);
+        assertThat(facts.calls()).extracting(RefundFacts.Call::isOpenSend).containsExactly(true, false);
+        assertThat(facts.firstSentAt()).isEqualTo(facts.calls().getFirst().calledAt());
+        assertThat(history.lastOutcome()).isEqualTo(new Pending("pr-1", "in_transit"));
+        assertThat(history.observations()).extracting(Observation::kind).containsExactlyInAnyOrder("lookup", "event");
+        assertThat(history.unread()).containsOnlyKeys(history.observation(hint));
+    }
+
+    private static CallResult success(RefundKey key, Fence fence) {
+        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new CallResult.Reply("200", null, "{}"));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.refund.ClaimAnswer.Result.BUSY;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
+import static dev.refundfence.refund.ClaimAnswer.Result.IN_REVIEW;
+import static dev.refundfence.refund.ClaimAnswer.Result.NOT_DUE;
+import static dev.refundfence.refund.ClaimAnswer.Result.NOT_FOUND;
+import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
+import static dev.refundfence.refund.ClaimAnswer.Result.SPENT;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.Blocked;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+public class ClaimsTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void claim_raises_the_attempt_and_keeps_the_next_action() {
+        long job = store.accepted();
+        ClaimAnswer claimed = store.claim(job);
+        assertThat(claimed.fence().attempt().number()).isEqualTo(1);
+        assertThat(claimed.refund().nextAction()).isEqualTo(NextAction.SEND);
+        assertThat(store.rows.job(job).getState()).isEqualTo("running");
+        assertThat(store.rows.attempt(claimed.fence()).getKind()).isEqualTo("send");
+        assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed");
+    }
+
+    @Test
+    void claim_repeated_by_its_id_gets_the_same_answer_and_no_second_attempt() {
+        Fence first = store.held();
+        assertThat(store.claims
+                        .claim(store.rows.key(first.jobId()), first.claimId(), provider -> false)
+                        .fence())
+                .isEqualTo(first);
+        assertThat(store.rows.job(first.jobId()).getAttempt()).isEqualTo(1);
+    }
+
+    @Test
+    void takeover_repeated_by_its_id_is_still_a_look_up() {
+        Fence taken = store.takenOver(store.held());
+        ClaimAnswer again = store.claim(taken.jobId(), taken.claimId());
+        assertThat(again.fence()).isEqualTo(taken);
+        assertThat(again.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    @Test
+    void claim_id_that_had_its_turn_is_spent() {
+        Fence lost = store.held();
+        store.takenOver(lost);
+        assertThat(store.claim(lost.jobId(), lost.claimId()).result()).isEqualTo(SPENT);
+    }
+
+    @Test
+    void running_refund_is_busy_until_its_lease_is_over() {
+        Fence held = store.held();
+        ClaimAnswer busy = store.claim(held.jobId());
+        assertThat(busy.result()).isEqualTo(BUSY);
+        assertThat(busy.refund().dueIn()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
+    }
+
+    @Test
+    void takeover_makes_it_reconcile_whatever_was_next() {
+        Fence lost = store.held();
+        store.rows.leaseIsOver(lost.jobId());
+        ClaimAnswer taken = store.claim(lost.jobId());
+        assertThat(taken.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+        assertThat(taken.fence().attempt().number()).isEqualTo(2);
+        assertThat(store.rows.job(lost.jobId()).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.attempt(lost).getEndedAs()).isEqualTo("taken_over");
+        assertThat(store.rows.causes(lost.jobId())).containsExactly("accepted", "claimed", "taken_over");
+    }
+
+    @Test
+    void refund_that_is_not_due_says_how_long_it_waits() {
+        long job = store.accepted();
+        store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+        ClaimAnswer notDue = store.claim(job);
+        assertThat(notDue.result()).isEqualTo(NOT_DUE);
+        assertThat(notDue.refund().dueIn()).isBetween(Duration.ofMinutes(58), Duration.ofHours(1));
+    }
+
+    @Test
+    void account_of_another_process_is_paused_for_sends_and_look_ups() {
+        Claims other = new Claims(
+                store.transactions, new Claims.Holder("worker-2", Duration.ofSeconds(30)), provider -> "acct_other");
+        Fence lost = store.held();
+        store.rows.leaseIsOver(lost.jobId());
+        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), provider -> true), "wrong_account");
+        long waiting = store.accepted();
+        store.rows.changeTime(waiting, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 10 MINUTE");
+        ClaimAnswer paused = other.claim(store.rows.key(waiting), UUID.randomUUID(), provider -> true);
+        assertThat(paused.refund().dueIn())
+                .as("the longer it lasts")
+                .isBetween(Duration.ofMinutes(10), Duration.ofHours(1));
+    }
+
+    @Test
+    void paused_sends_wait_while_look_ups_go_on() {
+        long send = store.accepted();
+        Fence lost = store.held();
+        store.rows.leaseIsOver(lost.jobId());
+        store.rows.pauseSends("credentials_refused");
+        try {
+            assertPaused(
+                    store.claims.claim(store.rows.key(send), UUID.randomUUID(), provider -> false),
+                    "credentials_refused");
+            assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
+        } finally {
+            store.rows.resumeSends();
+        }
+    }
+
+    @Test
+    void review_and_closed_refunds_are_claimed_by_nobody() {
+        ClaimAnswer review = store.claim(store.inReview().jobId());
+        assertThat(review.result()).isEqualTo(IN_REVIEW);
+        assertThat(review.refund().reason()).isEqualTo("outcome_unknown");
+        ClaimAnswer failed = store.claim(store.closedAsFailed().jobId());
+        assertThat(failed.result()).isEqualTo(CLOSED);
+        assertThat(failed.refund().state()).isEqualTo(RefundState.FAILED);
+    }
+
+    @Test
+    void twelve_claims_at_the_same_time_have_one_winner() {
+        long job = store.accepted();
+        List<ClaimAnswer> answers = Together.run(IntStream.range(0, 12)
+                .mapToObj(i -> Together.call(() -> store.claim(job)))
+                .toList());
+        assertThat(answers).filteredOn(ClaimAnswer::result, CLAIMED).hasSize(1);
+        assertThat(answers).filteredOn(ClaimAnswer::result, BUSY).hasSize(11);
+        assertThat(store.rows.count(REFUND_ATTEMPTS, job)).isEqualTo(1);
+    }
+
+    @Test
+    void lease_is_judged_by_a_clock_that_is_read_after_the_lock_was_held() {
+        Fence lost = store.held();
+        // The lease ends after the claim's statement began to wait: by that statement's own clock it would still be
+        // running.
+        String endLease = "UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE id = " + lost.jobId();
+        ClaimAnswer answer = Blocked.whileLocked(store, lost.jobId(), endLease, () -> store.claim(lost.jobId()));
+        assertThat(answer.result()).isEqualTo(CLAIMED);
+    }
+
+    @Test
+    void refund_of_another_database_is_not_found() {
+        RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
+        assertThat(store.claims
+                        .claim(unknown, UUID.randomUUID(), provider -> true)
+                        .result())
+                .isEqualTo(NOT_FOUND);
+    }
+
+    private static void assertPaused(ClaimAnswer answer, String why) {
+        assertThat(answer.result()).isEqualTo(PAUSED);
+        assertThat(answer.refund().reason()).isEqualTo("paused: " + why);
+        assertThat(answer.refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
+    }
+}

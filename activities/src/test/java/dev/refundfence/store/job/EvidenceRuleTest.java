@@ -1,0 +1,191 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.NextAction.RECONCILE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionsTest;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What evidence does to a refund in the transaction that stores it, and what each write leaves unread. */
+@Tag("service")
+public class EvidenceRuleTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "waiting, succeeded, false, true",
+        "waiting, unknown, false, true",
+        "waiting, pending, true, true",
+        "waiting, changed, true, true",
+        "waiting, unknown, true, false",
+        "waiting, not_found, true, false",
+        "review, failed, true, true",
+        "review, unknown, false, true",
+        "review, unknown, true, false",
+        "review, not_sent, true, false",
+        "succeeded, failed, false, true",
+        "succeeded, another succeeded, false, true",
+        "succeeded, changed, false, true",
+        "succeeded, succeeded, true, false",
+        "succeeded, another failed, true, false",
+        "succeeded, declined, false, false",
+        "failed, succeeded, false, true",
+        "failed, failed, true, false",
+        "returned, succeeded, false, false"
+    })
+    void evidence_that_matters_makes_a_look_up_due_and_moves_no_money(
+            String state, String says, boolean proof, boolean matters) {
+        long job = switch (state) {
+            case "waiting" -> waits(store.sending());
+            case "review" -> store.inReview().jobId();
+            case "succeeded" -> store.closedAsSucceeded().jobId();
+            case "failed" -> store.closedAsFailed().jobId();
+            default -> store.returned(store.closedAsSucceeded().jobId());
+        };
+        RefundJobsRecord before = store.rows.job(job);
+        PaymentsRecord balance = store.rows.paymentOf(job);
+
+        store.told(job, outcome(job, says), proof);
+
+        assertThat(store.rows.paymentOf(job)).isEqualTo(balance);
+        assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
+        if (matters) {
+            ClaimAnswer claim = store.claim(job);
+            assertThat(claim.result()).isEqualTo(CLAIMED);
+            assertThat(claim.refund().nextAction()).isEqualTo(RECONCILE);
+        } else {
+            assertThat(store.rows.job(job)).isEqualTo(before);
+        }
+    }
+
+    private static ProviderOutcome outcome(long job, String says) {
+        return says.equals("changed")
+                ? ProviderEvent.CHANGED
+                : OutcomeColumns.outcome(
+                        says.replace("another ", ""), says.startsWith("another") ? "pr-another" : "pr-" + job, "words");
+    }
+
+    @Test
+    void reopened_review_has_its_record_and_no_review_reason() {
+        long job = store.reopened(store.inReview().jobId());
+        assertThat(store.rows.causes(job)).endsWith("review", "reopened");
+        assertThat(store.rows.job(job).getReviewReason()).isNull();
+    }
+
+    @Test
+    void hint_turns_a_send_that_is_due_into_a_look_up_and_does_not_delay_it() {
+        long job = store.accepted();
+        Instant due = store.rows.job(job).getNextRunAt();
+        store.told(job, ProviderEvent.CHANGED, false);
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hints_cause_one_look_up_per_polling_interval(boolean review) {
+        long job = store.reopened(store.inReview().jobId());
+        Fence lookUp = store.claimed(job);
+        if (review) {
+            store.toReview(lookUp);
+        } else {
+            waits(lookUp);
+        }
+        Instant written = store.rows.attempt(lookUp).getEndedAt();
+
+        long hint = store.told(job, ProviderEvent.CHANGED, false);
+
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isAfterOrEqualTo(written.plus(
+                        StoreFixture.CONTRACT.timeLimits().polling().getFirst()))
+                .isBefore(written.plus(Duration.ofHours(1)));
+        assertThat(store.rows.unread(job)).containsExactly(hint);
+    }
+
+    @Test
+    void hint_waits_for_retry_after_and_a_proof_does_not_because_it_needs_no_call() {
+        Fence fence = store.takenOver(store.sending());
+        long job = fence.jobId();
+        store.conclude(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
+
+        store.told(job, StoreFixture.succeeded(fence), false);
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isEqualTo(store.rows.attempt(fence).getEndedAt().plus(Duration.ofMinutes(30)));
+
+        store.told(job, StoreFixture.succeeded(fence), true);
+        Fence next = store.claimed(job);
+        assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
+        assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.rows.unread(job)).isEmpty();
+    }
+
+    @Test
+    void closing_makes_hints_against_that_end_unread_again() {
+        Fence first = store.sending();
+        long job = first.jobId();
+        long against = store.told(job, outcome(job, "failed"), false);
+        store.told(job, outcome(job, "succeeded"), false);
+        store.writes.write(first);
+        assertThat(store.rows.unread(job)).isEmpty();
+        store.rows.isDue(job);
+
+        RefundStatus closed = store.conclude(store.claimed(job), RECONCILE, outcome(job, "succeeded"))
+                .refund();
+
+        assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(closed.dueIn()).isZero();
+        assertThat(store.rows.unread(job)).containsExactly(against);
+    }
+
+    @Test
+    void resolution_leaves_unread_what_contradicts_its_end() {
+        ExpectedVersion failure = store.closedAsFailed();
+        long job = failure.jobId();
+        store.told(job, outcome(job, "succeeded"), true);
+        long second = store.told(job, outcome(job, "another succeeded"), false);
+        store.resolutions.applyAlone(ResolutionsTest.proposal(failure, Resolution.CONFIRM_SUCCEEDED));
+        assertThat(store.rows.unread(job)).containsExactly(second);
+        assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
+    }
+
+    private static long waits(Fence fence) {
+        store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ofHours(1), Why.because("pending")));
+        return fence.jobId();
+    }
+}

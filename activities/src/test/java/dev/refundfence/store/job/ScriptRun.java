@@ -1,0 +1,116 @@
+package dev.refundfence.store.job;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.model.Contract;
+import dev.refundfence.model.Script;
+import dev.refundfence.model.Script.Line;
+import dev.refundfence.model.Script.Outcome;
+import dev.refundfence.model.Script.Request;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderContract.KeyPromise;
+import dev.refundfence.refund.ProviderContract.Resend;
+import dev.refundfence.refund.ProviderContract.TimeLimits;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Plays scripts against a database, over one connection for each session. For one thread. */
+final class ScriptRun implements AutoCloseable {
+    private static final int SESSIONS = 3;
+
+    private final StoreFixture store;
+    private final List<HikariDataSource> pools = new ArrayList<>();
+    private final List<Transactions> connections = new ArrayList<>();
+
+    ScriptRun(StoreFixture store) {
+        this.store = store;
+        for (int session = 0; session < SESSIONS; session++) {
+            HikariDataSource pool = Databases.pool(store.login(), "session-" + session, 1);
+            pools.add(pool);
+            connections.add(new Transactions(pool));
+        }
+    }
+
+    /**
+     * A difference between the model and the database.
+     *
+     * @param line the number of the line that showed it
+     */
+    record Difference(Script script, int line, Outcome real) {
+
+        String told() {
+            Line last = script.lines().get(line);
+            return "seed " + script.seed() + ", " + script.conditions() + ", after " + (line + 1) + " lines\n"
+                    + script.describe(line + 1) + "the model:    " + last.allowed() + "\nthe database: " + real;
+        }
+    }
+
+    /** The first difference; null if there is none. */
+    @Nullable
+    Difference play(Script script) {
+        ScriptedRefund refund = new ScriptedRefund(store);
+        List<ScriptedOperation> sessions = connections.stream()
+                .map(connection ->
+                        new ScriptedOperation(new ScriptSession(connection, promise(script.contract())), refund, store))
+                .toList();
+        for (int number = 0; number < script.lines().size(); number++) {
+            Line line = script.lines().get(number);
+            if (line.requests().isEmpty()) {
+                continue;
+            }
+            List<String> answers = answers(line, sessions);
+            Outcome real = new Outcome(answers, refund.standing(connections.getLast()));
+            if (!line.isTime() && !line.allowed().contains(real)) {
+                return new Difference(script, number, real);
+            }
+        }
+        return null;
+    }
+
+    private static List<String> answers(Line line, List<ScriptedOperation> sessions) {
+        List<Callable<String>> calls = line.requests().stream()
+                .map(ask -> Together.call(() -> answer(ask, sessions)))
+                .toList();
+        return calls.size() == 1 ? List.of(answer(line.requests().getFirst(), sessions)) : Together.run(calls);
+    }
+
+    /** The model expects no exception, so each is a difference, and told with its story. */
+    private static String answer(Request ask, List<ScriptedOperation> sessions) {
+        try {
+            return sessions.get(ask.session()).carryOut(ask.operation());
+        } catch (RuntimeException e) {
+            return "threw " + e;
+        }
+    }
+
+    private static ProviderContract promise(Contract contract) {
+        ProviderContract replays = StoreFixture.CONTRACT;
+        KeyPromise key = switch (contract) {
+            case REPLAYS -> replays.key();
+            case EXECUTES_FAILED_AGAIN ->
+                new KeyPromise(
+                        replays.key().alphabet(),
+                        replays.key().length(),
+                        replays.key().life(),
+                        Resend.EXECUTES_FAILED_AGAIN);
+            case NO_PROMISE, NO_LOOK_UP ->
+                new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
+        };
+        // In the model a polling interval holds nothing up.
+        TimeLimits usual = replays.timeLimits();
+        TimeLimits patience = new TimeLimits(
+                usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
+        return new ProviderContract(key, replays.lookup(), patience, replays.wire(), replays.terms());
+    }
+
+    @Override
+    public void close() {
+        pools.forEach(HikariDataSource::close);
+    }
+}

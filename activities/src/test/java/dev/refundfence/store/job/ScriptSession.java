@@ -1,0 +1,32 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.review.Resolutions;
+import java.time.Duration;
+
+/** Everything that one process does with the store, over a connection of its own. */
+final class ScriptSession {
+    /** Longer than any script runs: a lease is over when a script says so. */
+    static final Duration LEASE = Duration.ofMinutes(10);
+
+    final Claims claims;
+    final FencedCalls calls;
+    final FencedWrites writes;
+    final EvidenceInbox events;
+    final Resolutions resolutions;
+    final Cancellations cancels;
+
+    ScriptSession(Transactions transactions, ProviderContract contract) {
+        Claims.Holder holder = new Claims.Holder("worker-1", LEASE);
+        claims = new Claims(transactions, holder, StoreFixture::account);
+        calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
+        writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
+        events = new EvidenceInbox(transactions);
+        resolutions = new Resolutions(transactions, provider -> contract);
+        cancels = new Cancellations(transactions);
+    }
+}

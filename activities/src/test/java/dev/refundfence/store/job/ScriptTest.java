@@ -1,0 +1,183 @@
+package dev.refundfence.store.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.model.CallOutcome;
+import dev.refundfence.model.ClaimKind;
+import dev.refundfence.model.Due;
+import dev.refundfence.model.Event;
+import dev.refundfence.model.Operation;
+import dev.refundfence.model.Operation.Holder;
+import dev.refundfence.model.Script;
+import dev.refundfence.model.Snapshot;
+import dev.refundfence.model.WriteDecision;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.job.ScriptRun.Difference;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Resolution;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The code does what the model does: random stories of the model are played against the database, and after every operation the answer
+ * and the rows are what the model says. A run prints where its seeds begin, and of its differences the one that takes the fewest lines.
+ * {@code -Dscripts.seed=N} plays only the story of that seed, in each test; {@code -Dscripts.from=N} plays a run again, and
+ * {@code -Dscripts.count=N} plays so many.
+ */
+@Tag("service")
+class ScriptTest {
+    private static final int THREADS = 4;
+    private static final Long ONE = Long.getLong("scripts.seed");
+    private static final long FROM = Long.getLong("scripts.from", System.currentTimeMillis());
+
+    private static StoreFixture mysql;
+
+    @BeforeAll
+    static void open() {
+        mysql = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        mysql.close();
+    }
+
+    @Test
+    void mysql_answers_as_the_model_does() {
+        play(mysql, 60, Script::of);
+    }
+
+    @Test
+    void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
+        play(mysql, 30, Script::concurrent);
+    }
+
+    @Test
+    void mariadb_answers_as_the_model_does() {
+        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
+            play(mariadb, 20, Script::of);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void mysql_answers_as_the_model_does_in_thousands_of_stories() {
+        play(mysql, 2_200, Script::of);
+        play(mysql, 400, Script::concurrent);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("mariadb")
+    void mariadb_answers_as_the_model_does_in_thousands_of_stories() {
+        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
+            play(mariadb, 1_500, Script::of);
+            play(mariadb, 400, Script::concurrent);
+        }
+    }
+
+    // Random stories seldom get as far as the next two.
+    @Test
+    void a_hint_of_a_bounce_is_read_after_a_person_overrules_a_failure() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Write(sender, WriteDecision.FAIL),
+                new Operation.StoreEvent(Event.SUCCESS_PROOF),
+                new Operation.StoreEvent(Event.FAILURE_HINT),
+                new Operation.Resolve(
+                        new Operation.Version(RefundState.FAILED, 1), Resolution.CONFIRM_SUCCEEDED, false)));
+
+        assertThat(after.refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(after.unread()).isEqualTo(Event.FAILURE_HINT.bit());
+        assertThat(after.refund().due()).isEqualTo(Due.NOW);
+    }
+
+    @Test
+    void a_retry_after_outlasts_a_claim_that_a_proof_brought_forward() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Begin(sender),
+                new Operation.StoreResult(sender, CallOutcome.THROTTLED),
+                new Operation.Write(sender, WriteDecision.SEND_NEXT),
+                new Operation.StoreEvent(Event.FAILURE_PROOF),
+                new Operation.Claim(2),
+                new Operation.Write(new Holder(2, 2, ClaimKind.RECONCILE), WriteDecision.LOOK_UP_NEXT),
+                new Operation.StoreEvent(Event.SUCCESS_HINT)));
+
+        assertThat(after.refund().attempt()).isEqualTo(2);
+        assertThat(after.refund().due()).isEqualTo(Due.AFTER_RETRY_AFTER);
+    }
+
+    private static Snapshot after(List<Operation> operations) {
+        ScriptedRefund refund = new ScriptedRefund(mysql);
+        var session =
+                new ScriptedOperation(new ScriptSession(mysql.transactions, StoreFixture.CONTRACT), refund, mysql);
+        operations.forEach(session::carryOut);
+        return refund.standing(mysql.transactions);
+    }
+
+    private static void play(StoreFixture store, int usually, LongFunction<Script> told) {
+        long[] seeds = seeds(usually);
+        Tally tally = new Tally();
+
+        Together.run(IntStream.range(0, THREADS)
+                .mapToObj(thread -> Together.call(() -> {
+                    try (ScriptRun run = new ScriptRun(store)) {
+                        for (int place = thread; place < seeds.length; place += THREADS) {
+                            tally.add(run, told.apply(seeds[place]));
+                        }
+                        return thread;
+                    }
+                }))
+                .toList());
+        tally.conclude(seeds);
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+    }
+
+    private static long[] seeds(int usually) {
+        long count = Long.getLong("scripts.count", usually);
+        return ONE == null ? LongStream.range(FROM, FROM + count).toArray() : new long[] {ONE};
+    }
+
+    /** What a run came to. */
+    private static final class Tally {
+        private final long started = System.nanoTime();
+        private final AtomicLong operations = new AtomicLong();
+        private final Queue<Difference> differences = new ConcurrentLinkedQueue<>();
+
+        void add(ScriptRun run, Script script) {
+            operations.addAndGet(script.operations());
+            Difference difference = run.play(script);
+            if (difference != null) {
+                differences.add(difference);
+            }
+        }
+
+        void conclude(long[] seeds) {
+            System.out.printf(
+                    "scripts: %,d stories from seed %d, %,d operations in %d s%n",
+                    seeds.length, seeds[0], operations.get(), (System.nanoTime() - started) / 1_000_000_000);
+            assertThat(differences.stream()
+                            .min(Comparator.comparingInt(Difference::line))
+                            .map(Difference::told))
+                    .as("%d stories went otherwise; the shortest of them", differences.size())
+                    .isEmpty();
+        }
+    }
+}

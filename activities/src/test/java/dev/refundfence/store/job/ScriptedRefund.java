@@ -1,0 +1,157 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.model.CallOutcome;
+import dev.refundfence.model.ClaimKind;
+import dev.refundfence.model.Due;
+import dev.refundfence.model.Event;
+import dev.refundfence.model.Snapshot;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** The refund of one script: which real ids stand for the model's numbers, and how its rows read in the model's words. */
+final class ScriptedRefund {
+    private static final long AMOUNT = 1_500;
+
+    private static final Field<Integer> BUSINESS_ROWS =
+            DSL.field(DSL.selectCount().from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID)));
+
+    final long id;
+    final RefundKey key;
+    final String providerKey;
+    private final Map<Integer, UUID> claims = new ConcurrentHashMap<>();
+    private final Map<Long, Event> events = new ConcurrentHashMap<>();
+
+    ScriptedRefund(StoreFixture store) {
+        RefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
+        id = ((AcceptAnswer.Accepted) store.acceptances.accept(request))
+                .refund()
+                .jobId();
+        key = request.key();
+        providerKey =
+                store.transactions.read(sql -> Jobs.find(sql, request.key())).getProviderKey();
+    }
+
+    UUID claim(int number) {
+        return claims.computeIfAbsent(number, any -> UUID.randomUUID());
+    }
+
+    void told(Event event, long observation) {
+        events.put(observation, event);
+    }
+
+    Snapshot standing(Transactions transactions) {
+        return transactions.read(this::standing);
+    }
+
+    /** After every operation, so in as few questions as will do. */
+    private Snapshot standing(DSLContext sql) {
+        Record row = sql.select(REFUND_JOBS.fields())
+                .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS, DatabaseClock.NOW)
+                .from(REFUND_JOBS)
+                .join(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                .where(REFUND_JOBS.ID.eq(id))
+                .fetchSingle();
+        List<Snapshot.Claim> given = sql.selectFrom(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT)
+                .fetch(this::claim);
+        return new Snapshot(
+                new Snapshot.Refund(
+                        RefundState.of(row.get(REFUND_JOBS.STATE)),
+                        kind(row.get(REFUND_JOBS.NEXT_ACTION)),
+                        Math.toIntExact(row.get(REFUND_JOBS.ATTEMPT)),
+                        number(row.get(REFUND_JOBS.CLAIM_ID)),
+                        row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
+                        due(row, REFUND_JOBS.NEXT_RUN_AT),
+                        due(row, REFUND_JOBS.NOT_BEFORE) == Due.AFTER_RETRY_AFTER),
+                new Snapshot.Books(
+                        amounts(row.get(PAYMENTS.RESERVED_MINOR)),
+                        amounts(row.get(PAYMENTS.REFUNDED_MINOR)),
+                        row.get(BUSINESS_ROWS)),
+                unread(sql),
+                given);
+    }
+
+    private static int amounts(long minor) {
+        return Math.toIntExact(minor / AMOUNT);
+    }
+
+    private static Due due(Record row, Field<Instant> time) {
+        if (row.get(time) == null) {
+            return Due.NEVER;
+        }
+        return row.get(time).isAfter(row.get(DatabaseClock.NOW)) ? Due.AFTER_RETRY_AFTER : Due.NOW;
+    }
+
+    private int unread(DSLContext sql) {
+        return sql
+                .select(PROVIDER_OBSERVATIONS.ID, PROVIDER_OBSERVATIONS.ATTEMPT)
+                .from(UNREAD_EVIDENCE)
+                .join(PROVIDER_OBSERVATIONS)
+                .on(PROVIDER_OBSERVATIONS.ID.eq(UNREAD_EVIDENCE.OBSERVATION_ID))
+                .where(UNREAD_EVIDENCE.JOB_ID.eq(id))
+                .fetch()
+                .stream()
+                .mapToInt(row -> row.value2() == null
+                        ? events.get(row.value1()).bit()
+                        : Event.bitOfReply(row.value2().intValue()))
+                .sum();
+    }
+
+    private Snapshot.Claim claim(RefundAttemptsRecord row) {
+        return new Snapshot.Claim(
+                number(row.getClaimId()),
+                kind(row.getKind()),
+                row.getCalledAt() != null,
+                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
+                        ? CallOutcome.THROTTLED
+                        : heard(row.getHeard()),
+                Objects.requireNonNullElse(row.getEndedAs(), ""));
+    }
+
+    private int number(@Nullable String claimId) {
+        if (claimId == null) {
+            return 0;
+        }
+        return claims.entrySet().stream()
+                .filter(claim -> claim.getValue().toString().equals(claimId))
+                .mapToInt(Map.Entry::getKey)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static ClaimKind kind(String word) {
+        return ClaimKind.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    private static CallOutcome heard(@Nullable String word) {
+        CallOutcome answer = word == null ? CallOutcome.NONE : CallOutcome.valueOf(word.toUpperCase(Locale.ROOT));
+        return answer == CallOutcome.UNKNOWN ? CallOutcome.NONE : answer;
+    }
+}

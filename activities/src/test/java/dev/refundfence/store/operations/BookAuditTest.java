@@ -1,0 +1,142 @@
+package dev.refundfence.store.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRefusal;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.operations.BookAudit.BookDifference;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.RegisterAnswer;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.query.RefundQueries;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+public class BookAuditTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private final BookAudit books = new BookAudit(store.transactions);
+
+    @Test
+    void books_of_open_and_closed_refunds_have_no_differences() {
+        completed();
+        store.accepted();
+        Fence failed = store.refused();
+        store.write(failed, new Decision.Fail("card_gone"));
+        assertThat(books.differences()).isEmpty();
+    }
+
+    @Test
+    void balance_that_its_refunds_do_not_give_is_named() {
+        Fence fence = store.held();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        store.rows.execute("UPDATE payments SET reserved_minor = 1 WHERE payment_id = '" + payment + "'");
+        assertThat(books.differences())
+                .containsExactly(new BookDifference("reserved_minor", "payment shop/" + payment, 1_500, 1));
+        store.rows.execute("UPDATE payments SET reserved_minor = 1500 WHERE payment_id = '" + payment + "'");
+    }
+
+    @Test
+    void false_excess_and_a_refund_without_its_payment_are_named() {
+        String payment = store.payment();
+        store.accepted(payment);
+        store.asOwner("UPDATE payments SET excess_minor = 7, scope = 'lost' WHERE payment_id = '" + payment + "'");
+
+        assertThat(books.differences()).extracting(BookDifference::what).contains("excess_minor", "number of payments");
+
+        store.asOwner("UPDATE payments SET excess_minor = 0, scope = 'shop' WHERE scope = 'lost'");
+    }
+
+    @Test
+    void business_row_that_differs_from_its_success_is_named() {
+        Fence fence = completed();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        store.asOwner("UPDATE payment_refunds SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
+        assertThat(books.differences())
+                .contains(new BookDifference("refunded_minor", "payment shop/" + payment, 1_400, 1_500))
+                .extracting(BookDifference::what)
+                .contains("payment_refunds");
+        store.asOwner("UPDATE payment_refunds SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
+    }
+
+    @Test
+    void payment_is_registered_once_and_never_changes() {
+        Payment payment = payment("pay-books", 10_000);
+        assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
+        assertThat(store.payments.register(payment)).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(store.payments.register(payment("pay-books", 10_001))).isInstanceOf(RegisterAnswer.Conflict.class);
+        StoredPayment stored =
+                store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
+        assertThat(stored.payment()).isEqualTo(payment);
+        assertThat(stored.refundableMinor()).isEqualTo(10_000);
+        assertThat(store.payments.find(StoreFixture.SHOP, "pay-nowhere")).isEmpty();
+    }
+
+    @Test
+    void payment_of_nothing_or_with_a_malformed_id_is_refused() {
+        assertThatThrownBy(() -> payment("pay-books", 0)).hasMessageContaining("captured_minor");
+        assertThatThrownBy(() -> payment("pay books", 1)).hasMessageContaining("payment_id");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
+    void new_payment_needs_a_currency_that_is_in_use(String currency) {
+        assertThat(register("pay-" + currency, currency))
+                .isInstanceOfSatisfying(
+                        RegisterAnswer.Malformed.class,
+                        refused -> assertThat(refused.code()).isEqualTo(PaymentRefusal.CURRENCY_INVALID));
+    }
+
+    @Test
+    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
+        String payment = store.payment(100, "HRK");
+        RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+
+        assertThat(register(payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
+    }
+
+    private static RegisterAnswer register(String id, String currency) {
+        return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
+                .register(new PaymentRequest(
+                        StoreFixture.SHOP,
+                        id,
+                        new PaymentRequest.At("ledger", null, "debit-" + id),
+                        new Money(100, currency)));
+    }
+
+    private static Payment payment(String id, long minor) {
+        return new Payment(
+                StoreFixture.SHOP, id, new Payment.At("ledger", "default", "debit-1"), new Money(minor, "EUR"));
+    }
+
+    private static Fence completed() {
+        Fence fence = store.sending();
+        store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
+        return fence;
+    }
+}

@@ -1,0 +1,220 @@
+package dev.refundfence.store.outbox;
+
+import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.schema.tables.records.OutboxEventsRecord;
+import dev.refundfence.store.Blocked;
+import dev.refundfence.store.Rows;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.outbox.Outbox.OutgoingEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which event may be told when, and who gets it. */
+@Tag("service")
+public class OutboxTest {
+    private static final Duration HOLD = Duration.ofSeconds(30);
+
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private final Outbox outbox = new Outbox(store.transactions);
+
+    @BeforeEach
+    void nothingIsToBeTold() {
+        store.rows.execute("DELETE FROM outbox_events");
+    }
+
+    @Test
+    void event_waits_for_the_one_before_it_and_for_none_of_another_refund() {
+        long one = store.closedAsSucceeded().jobId();
+        long two = store.closedAsFailed().jobId();
+        List<OutgoingEvent> first = outbox.take(10, HOLD);
+        assertThat(names(first)).containsExactly(one + " refund.accepted", two + " refund.accepted");
+        assertThat(outbox.take(10, HOLD)).isEmpty();
+        outbox.delivered(first.getLast().id());
+        assertThat(names(outbox.take(10, HOLD))).containsExactly(two + " refund.failed");
+        outbox.delivered(first.getFirst().id());
+        assertThat(names(outbox.take(10, HOLD))).containsExactly(one + " refund.succeeded");
+    }
+
+    @Test
+    void event_that_comes_while_the_one_before_it_is_being_told_waits_too() {
+        long job = store.accepted();
+        OutgoingEvent accepted = taken();
+        store.cancels.cancel(store.rows.key(job));
+        assertThat(outbox.take(10, HOLD)).isEmpty();
+        outbox.delivered(accepted.id());
+        assertThat(taken().type()).isEqualTo("refund.cancelled");
+    }
+
+    @Test
+    void event_that_is_just_being_put_off_hears_that_its_turn_has_come() {
+        store.closedAsSucceeded();
+        OutgoingEvent accepted = taken();
+        everythingIsDue();
+        store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR WHERE tries > 0");
+        try (Paused<List<OutgoingEvent>> putsOff = Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.take(10, HOLD))) {
+            CompletableFuture<Void> arrives =
+                    CompletableFuture.runAsync(() -> outbox.delivered(accepted.id()), Thread::startVirtualThread);
+            Blocked.untilWaiting(store, arrives);
+            assertThat(putsOff.goOn()).isEmpty();
+            arrives.join();
+        }
+        assertThat(taken().type()).isEqualTo("refund.succeeded");
+    }
+
+    @Test
+    void one_page_after_another_is_looked_at_until_something_may_be_told() {
+        store.closedAsSucceeded();
+        store.closedAsSucceeded();
+        outbox.take(10, HOLD);
+        long free = store.accepted();
+        store.rows.execute(
+                "UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) - INTERVAL 1 HOUR WHERE tries = 0 AND job_id <> "
+                        + free);
+        assertThat(names(outbox.take(1, HOLD))).containsExactly(free + " refund.accepted");
+    }
+
+    @Test
+    void whoever_takes_an_event_and_dies_costs_its_hold() {
+        store.accepted();
+        OutgoingEvent first = taken();
+        assertThat(outbox.take(10, HOLD)).isEmpty();
+        everythingIsDue();
+        OutgoingEvent second = taken();
+        assertThat(second.tries()).isEqualTo(2);
+        assertThat(second.id()).isEqualTo(first.id());
+        assertThat(second.refund()).isEqualTo(first.refund());
+    }
+
+    @Test
+    void late_failure_of_a_try_that_another_took_over_changes_nothing() {
+        store.accepted();
+        OutgoingEvent late = taken();
+        everythingIsDue();
+        OutgoingEvent second = taken();
+        outbox.later(tryOf(late), "late", Duration.ZERO);
+        outbox.dead(tryOf(late), "late");
+        assertThat(outbox.take(10, HOLD)).isEmpty();
+        outbox.delivered(late.id());
+        outbox.later(tryOf(second), "late", Duration.ZERO);
+        assertThat(outbox.take(10, HOLD)).isEmpty();
+        assertThat(row(late.id()).getDeliveredAt()).isNotNull();
+    }
+
+    @Test
+    void dead_event_lets_the_later_ones_go_and_comes_first_again_when_it_is_sent_once_more() {
+        store.closedAsSucceeded();
+        OutgoingEvent accepted = taken();
+        outbox.dead(tryOf(accepted), "HTTP 500");
+        OutgoingEvent succeeded = taken();
+        assertThat(succeeded.type()).isEqualTo("refund.succeeded");
+        UndeliveredEvents desk = new UndeliveredEvents(store.transactions);
+        assertThat(desk.dead(null, 10))
+                .singleElement()
+                .satisfies(dead -> assertThat(dead.trouble()).isEqualTo("HTTP 500"));
+        assertThat(desk.redrive(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
+                .isEqualTo(1);
+        assertThat(desk.redrive(List.of(accepted.id()), "ann", "it is back")).isZero();
+        everythingIsDue();
+        OutgoingEvent again = taken();
+        assertThat(again.id()).isEqualTo(accepted.id());
+        assertThat(again.tries()).isEqualTo(1);
+        assertThat(again.age()).isZero();
+    }
+
+    @Test
+    void event_is_as_old_as_its_first_try_however_long_it_waited_for_a_receiver() {
+        store.accepted();
+        store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
+        assertThat(taken().age()).isZero();
+        store.rows.execute("UPDATE outbox_events SET first_tried_at = first_tried_at - INTERVAL 2 DAY");
+        everythingIsDue();
+        assertThat(taken().age()).isBetween(Duration.ofDays(2), Duration.ofDays(3));
+    }
+
+    @Test
+    void events_are_forgotten_by_their_age_whatever_became_of_them() {
+        store.closedAsSucceeded();
+        outbox.delivered(taken().id());
+        store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
+        store.accepted();
+        assertThat(outbox.prune(Duration.ofDays(21))).isZero();
+        assertThat(outbox.prune(Duration.ofDays(19))).isEqualTo(2);
+        assertThat(outbox.take(10, HOLD)).hasSize(1);
+    }
+
+    /** {@code dueIn}: of the events that stand before the new one, in seconds. */
+    @ParameterizedTest
+    @ValueSource(ints = {-10, 3_600})
+    void page_is_found_by_index_whether_ten_thousand_others_are_due_or_put_off(int dueIn) {
+        tenThousandWait(dueIn);
+        store.accepted();
+        try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
+            Transactions session = new Transactions(one);
+            Rows counters = new Rows(session);
+            long before = counters.rowsRead();
+            assertThat(new Outbox(session).take(20, HOLD)).isNotEmpty();
+            assertThat(counters.rowsRead() - before).isLessThan(500);
+        }
+    }
+
+    /** Two events a refund, and the second never goes before the first. */
+    private static void tenThousandWait(int dueIn) {
+        store.rows.execute("INSERT INTO outbox_events (event_id, job_id, type, payload, created_at, next_try_at)"
+                + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
+                + " SELECT UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
+                + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"
+                + " FROM digit a, digit b, digit c, digit e");
+        store.rows.execute("ANALYZE TABLE outbox_events");
+    }
+
+    private OutgoingEvent taken() {
+        List<OutgoingEvent> events = outbox.take(10, HOLD);
+        assertThat(events).hasSize(1);
+        return events.getFirst();
+    }
+
+    /** Each as {@code 7 refund.accepted}. */
+    private static List<String> names(List<OutgoingEvent> events) {
+        return events.stream()
+                .map(event -> row(event.id()).getJobId() + " " + event.type())
+                .toList();
+    }
+
+    private static OutboxEventsRecord row(String eventId) {
+        return store.transactions.read(sql -> sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.EVENT_ID.eq(eventId)));
+    }
+
+    private static void everythingIsDue() {
+        store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at IS NOT NULL");
+    }
+
+    private static Outbox.Try tryOf(OutgoingEvent event) {
+        return new Outbox.Try(event.id(), event.tries());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.refundfence.store.race;
+
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.race.RaceStep.RaceManner;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionsTest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A refund at its start, and what everybody knows of it by then. Read once, before anything meets: both steps are decided on this.
+ *
+ * @param row the refund itself
+ * @param claims all that were ever given, oldest first
+ * @param proposals the ids of what people proposed
+ */
+record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRecord> claims, List<Long> proposals) {
+
+    static RaceScene of(StoreFixture store, long job) {
+        List<Long> proposals = store.transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.ID)
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(job))
+                .orderBy(REVIEW_RESOLUTIONS.ID)
+                .fetch(REVIEW_RESOLUTIONS.ID));
+        return new RaceScene(store, store.rows.job(job), store.rows.attempts(job), proposals);
+    }
+
+    long job() {
+        return row.getId();
+    }
+
+    RefundKey key() {
+        return Jobs.key(row);
+    }
+
+    /** A claim id of its own for each who asks; a copy of the same asking has the same. */
+    UUID claimId(String asked, RaceManner manner) {
+        String asker = job() + asked + (manner == RaceManner.OTHER);
+        return UUID.nameUUIDFromBytes(asker.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The newest claim; somebody else's is the one before. */
+    RefundAttemptsRecord claim(RaceManner manner) {
+        return newest(claims, manner);
+    }
+
+    Fence fence(RaceManner manner) {
+        return fence(claim(manner));
+    }
+
+    /** The newest call that nothing was heard of yet; somebody else hears of the one before. */
+    RefundAttemptsRecord unheard(RaceManner manner) {
+        return newest(
+                claims.stream()
+                        .filter(claim -> claim.getCalledAt() != null && claim.getHeard() == null)
+                        .toList(),
+                manner);
+    }
+
+    /** Approves the proposal; the other person decides the opposite, alone. */
+    ResolutionAnswer resolve(StoreFixture over, RaceManner manner) {
+        ExpectedVersion review = new ExpectedVersion(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
+        return manner == RaceManner.OTHER
+                ? over.resolutions.applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED))
+                : over.resolutions.approve(proposals.getFirst(), "bob");
+    }
+
+    static Fence fence(RefundAttemptsRecord claim) {
+        return new Fence(claim.getJobId(), new Attempt(claim.getAttempt()), UUID.fromString(claim.getClaimId()));
+    }
+
+    static NextAction kind(RefundAttemptsRecord claim) {
+        return NextAction.of(claim.getKind());
+    }
+
+    private static RefundAttemptsRecord newest(List<RefundAttemptsRecord> some, RaceManner manner) {
+        return some.get(some.size() - (manner == RaceManner.OTHER ? 2 : 1));
+    }
+}

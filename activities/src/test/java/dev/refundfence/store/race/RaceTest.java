@@ -1,0 +1,108 @@
+package dev.refundfence.store.race;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.race.RaceStep.RaceManner;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Each step that moves a refund against each other one, in both orders, at each place where they can meet. What must come of it stands
+ * in {@code races.txt}. There is no second order of a step and itself: its two rows are the same execution once more, and somebody
+ * else's.
+ */
+@Tag("service")
+class RaceTest {
+    /** A write that comes first is tried with each decision. One that comes second judges for itself what it finds. */
+    private static final Set<RaceStep> DECIDED =
+            Set.of(RaceStep.COMPLETE, RaceStep.RESCHEDULE, RaceStep.FAIL, RaceStep.REVIEW);
+
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    /** Once is enough: each race has a payment of its own, and leaves its rows. */
+    @AfterAll
+    static void booksAgree() {
+        try (StoreFixture closing = store) {
+            assertThat(new BookAudit(closing.transactions).differences()).isEmpty();
+        }
+    }
+
+    static Stream<RaceRow> table() {
+        return RaceRow.table();
+    }
+
+    @DisplayName("race:")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("table")
+    void two_steps_that_meet_end_as_declared_wherever_they_meet(RaceRow row) {
+        assertAll(row.line(), Stream.of(RaceMeeting.values()).map(meeting -> () -> meet(row, meeting)));
+    }
+
+    private static void meet(RaceRow row, RaceMeeting meeting) throws Exception {
+        RaceScene scene = row.start().in(store);
+        int before = store.rows.causes(scene.job()).size();
+        List<String> answers = meeting.of(
+                store, () -> row.first().by(scene), () -> row.second().by(scene));
+        List<String> causes = store.rows.causes(scene.job());
+        RaceRow.End end = new RaceRow.End(
+                answers,
+                stands(store.rows.job(scene.job())),
+                store.rows.unread(scene.job()).size(),
+                causes.subList(before, causes.size()));
+        assertThat(end).as("%s", meeting).isEqualTo(row.end());
+        RaceChecks.holdAfter(scene);
+    }
+
+    private static String stands(RefundJobsRecord job) {
+        boolean goesOn = switch (RefundState.of(job.getState())) {
+            case READY, RUNNING -> true;
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+        };
+        return job.getState() + " " + job.getAttempt() + (goesOn ? " " + job.getNextAction() : "");
+    }
+
+    @Test
+    void every_pair_of_steps_stands_in_the_table_in_both_orders_and_once() {
+        Map<List<RaceStep>, List<RaceManner>> pairs = table().collect(groupingBy(
+                row -> List.of(row.first().step(), row.second().step()), mapping(RaceRow::manner, toList())));
+        for (RaceStep first : RaceStep.values()) {
+            for (RaceStep second : RaceStep.values()) {
+                assertThat(pairs.getOrDefault(List.of(first, second), List.of()))
+                        .as("%s, then %s", first, second)
+                        .isEqualTo(manners(first, second));
+            }
+        }
+    }
+
+    private static List<RaceManner> manners(RaceStep first, RaceStep second) {
+        if (DECIDED.contains(second) || (first == RaceStep.WRITE && second != RaceStep.BEGIN)) {
+            return List.of();
+        }
+        if (second != (DECIDED.contains(first) ? RaceStep.WRITE : first)) {
+            return List.of(RaceManner.PLAIN);
+        }
+        return first == RaceStep.CANCEL ? List.of(RaceManner.COPY) : List.of(RaceManner.COPY, RaceManner.OTHER);
+    }
+}
