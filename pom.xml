@@ -32,8 +32,10 @@
     <module>workflows</module>
     <module>activities</module>
     <module>ledger</module>
+    <module>ledger-faults</module>
     <module>examples/order-service</module>
     <module>src</module>
+    <module>demo</module>
     <module>benchmark</module>
   </modules>
 
@@ -90,6 +92,9 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>order-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version></dependency>
       <dependency><groupId>io.temporal</groupId><artifactId>temporal-serviceclient</artifactId><version>${temporal.version}</version></dependency>
@@ -139,6 +144,21 @@
               <refunds.home>${maven.multiModuleProjectDirectory}</refunds.home>
             </systemPropertyVariables>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- Tests that run the packaged application as a process of its own; so they come after packaging. -->
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <argLine>@{argLine} ${tests.jvm}</argLine>
+            <excludedGroups>${excludedGroups}</excludedGroups>
+            <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <refunds.home>${maven.multiModuleProjectDirectory}</refunds.home>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -290,7 +310,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,order-service,benchmark</excludeArtifactId>
+                  <excludeArtifactId>test-runner,order-service,benchmark,services,ledger-faults,demo</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

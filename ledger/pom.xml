@@ -20,7 +20,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- HTTP: Spring MVC on the embedded Tomcat. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
-    <!-- The servlet types, and the valve that lets a fault close a connection without an answer. -->
+    <!-- The servlet types. -->
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
     <!-- The OpenAPI document; the page that shows it is served in the profile dev only. -->
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId><scope>runtime</scope></dependency>
@@ -97,11 +97,18 @@
             <id>repackage</id>
             <goals><goal>repackage</goal></goals>
             <configuration>
-              <!-- The plain jar stays a library that the application's tests can use; this one runs by itself. -->
+              <!-- The plain jar stays a library for the module ledger-faults; this one runs by itself. -->
               <classifier>exec</classifier>
               <mainClass>dev.refundfence.ledger.LedgerApplication</mainClass>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- Test fixtures for the module ledger-faults. -->
+          <execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution>
         </executions>
       </plugin>
     </plugins>

@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>app</artifactId>
-  <description>The application: wiring, sweep, health, command line, demo.</description>
+  <description>The application: wiring, sweep, health, command line.</description>
 
   <dependencies>
     <!-- Says where null is allowed; NullAway reads it. -->
@@ -22,8 +22,6 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
     <!-- Signs requests to the ledger. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
-    <!-- Brings up databases, Temporal servers and child processes for `up` and `demo`. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId></dependency>
     <!-- Wiring, configuration, health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <!-- The servlet types: a webhook is verified on its raw bytes. -->
@@ -47,7 +45,11 @@
     <!-- Knows operators by their names and passwords. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-security</artifactId></dependency>
     <!-- Workers and the client of the workflow engine, configured as its users expect. -->
-    <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId></dependency>
+    <dependency>
+      <groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId>
+      <!-- The starter brings Temporal's test server, which production must not have. -->
+      <exclusions><exclusion><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Temporal's standard environment variables (address, namespace, API key, TLS). -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-envconfig</artifactId></dependency>
     <!-- The command line and its progress bars. -->
@@ -64,13 +66,15 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- The pool, which the wiring closes. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
-    <!-- Names the ledger's fields where the demo reads them. -->
+    <!-- JSON annotations. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <!-- Logs; Boot chooses how. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <!-- Starts databases, Temporal servers and child processes. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Reads the tables that a test looks at. -->
@@ -79,9 +83,9 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>order-service</artifactId><scope>test</scope></dependency>
     <!-- The allowed direction of packages, as tests. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <!-- Only so that Maven builds the ledger first: the tests run its jar as a process of its own. -->
+    <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>
-      <groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>dev.refundfence</groupId><artifactId>ledger-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
@@ -121,19 +125,16 @@
           </execution>
         </executions>
       </plugin>
+      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin>
-        <!-- Tests that run the packaged application as a process of its own; so they come after packaging. -->
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <argLine>@{argLine} ${tests.jvm}</argLine>
-          <excludedGroups>${excludedGroups}</excludedGroups>
-          <trimStackTrace>false</trimStackTrace>
-          <systemPropertyVariables>
-            <refunds.home>${maven.multiModuleProjectDirectory}</refunds.home>
-          </systemPropertyVariables>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
+          <execution>
+            <!-- The Stripe stand-in, for the demo's tests. -->
+            <id>fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>dev/refundfence/app/stripe/**</include></includes></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

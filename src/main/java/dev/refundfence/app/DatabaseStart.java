@@ -2,7 +2,6 @@ package dev.refundfence.app;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.RefundsProperties.Db;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
@@ -67,15 +66,16 @@ public final class DatabaseStart {
      *
      * @throws StartRefusedException if the database does not answer or a migration fails
      */
-    public static void migrate(SchemaAccess access) {
-        requireUrl(access.url());
+    public static void migrate(
+            String url, String migrationUser, String migrationPassword, String user, String password) {
+        requireUrl(url);
         try {
             Schema.migrate(
-                    new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
-                    access.user(),
-                    hosts(access));
+                    new DatabaseLogin(url, migrationUser, migrationPassword),
+                    user,
+                    hosts(new DatabaseLogin(url, user, password)));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.MIGRATION.refusal(access.url(), e);
+            throw DatabaseAdvice.MIGRATION.refusal(url, e);
         }
     }
 
@@ -93,16 +93,16 @@ public final class DatabaseStart {
         }
     }
 
-    private static List<String> hosts(SchemaAccess access) {
+    private static List<String> hosts(DatabaseLogin application) {
         String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
         if (!given.isBlank()) {
             return List.of(given.strip().split(" *, *"));
         }
         try {
-            return List.of(Schema.hostOf(new DatabaseLogin(access.url(), access.user(), access.password())));
+            return List.of(Schema.hostOf(application));
         } catch (SQLException noLogin) {
             // Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
-            LOG.debug("granting to {}@% after error {}", access.user(), noLogin.getErrorCode());
+            LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
             return List.of("%");
         }
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.app;
 
-import dev.refundfence.services.TemporalServer;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.ServerIdentity.DatabaseName;
 import io.grpc.Status;
@@ -32,7 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  */
 final class NamespaceOwner {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceOwner.class);
-    private static final String ID = TemporalServer.OWNER_SCHEDULE;
+    private static final String ID = "refund-fence-database";
 
     private final ScheduleClient schedules;
     private final String namespace;

@@ -45,7 +45,7 @@ class DatabaseStartTest {
                 Statement sql = root.createStatement()) {
             sql.execute("RENAME USER " + access.user() + " TO " + account);
 
-            DatabaseStart.migrate(access);
+            access.migrate(DatabaseStart::migrate);
 
             JdbcClient application =
                     JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));

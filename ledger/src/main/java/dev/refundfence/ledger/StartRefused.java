@@ -10,7 +10,7 @@ public final class StartRefused extends RuntimeException {
     private static final String SETTINGS = "Give each client a secret that it shares with the ledger, for a client"
             + " named shop: LEDGER_CLIENTS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
-    private static final String FAULTS = "Leave ledger.faults.plan (LEDGER_FAULTS_PLAN) out, or start with"
+    private static final String FAULTS = "Leave ledger.faults.plan (LEDGER_FAULTS_PLAN) out, or run ./refunds ledger"
             + " --spring.profiles.active=dev and write the plan as docs/ledger.md says.";
 
     /**

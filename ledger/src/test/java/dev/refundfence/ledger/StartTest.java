@@ -45,6 +45,16 @@ class StartTest {
     }
 
     @Test
+    void fault_plan_for_the_production_ledger_refuses_the_start_in_any_profile() {
+        assertThatThrownBy(() -> TestLedger.start(
+                        DatabaseServer.shared().freshSchema(),
+                        "--spring.profiles.active=dev",
+                        "--ledger.faults.plan={\"faults\":[]}"))
+                .isInstanceOf(StartRefused.class)
+                .hasMessage("ledger.faults.plan is set, but the production jar has no fault injection");
+    }
+
+    @Test
     void health_and_readiness_name_the_database_on_the_management_port() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");

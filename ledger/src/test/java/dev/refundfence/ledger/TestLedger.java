@@ -40,7 +40,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
         this.context = context;
     }
 
-    /** The one on the server that is found here (real MySQL where there is one), with faults. */
+    /** The one on the server that is found here (real MySQL where there is one); with faults in the module ledger-faults. */
     public static TestLedger shared() {
         return Shared.RUNNING;
     }

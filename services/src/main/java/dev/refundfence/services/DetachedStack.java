@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Starts a stack in a process of its own that outlives us, and follows it until it is up. That process owns every other one, so that
@@ -20,8 +23,8 @@ public final class DetachedStack {
 
     /**
      * @param folder of the stack; the owner must save its {@link StackState} there when everything is up
-     * @param main the class that owns the stack, when we do not run from a jar
-     * @param arguments that make the jar or that class own the stack
+     * @param main the class that owns the stack
+     * @param arguments that make that class own the stack
      */
     public DetachedStack(Path folder, String main, String... arguments) {
         this.folder = folder;
@@ -66,18 +69,23 @@ public final class DetachedStack {
         }
     }
 
+    /** This JVM's class path with copies of the project's own jars, which the next build replaces. */
+    private String classPath() {
+        return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .map(entry -> Files.isRegularFile(entry) && entry.endsWith("target/" + entry.getFileName())
+                        ? Jars.copy(entry, folder.resolve("owner"))
+                        : entry)
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     private Process launch(Path log, Map<String, String> containers) {
         List<String> command = new ArrayList<>();
         Executables.find("setsid").ifPresent(setsid -> command.add(setsid.toString()));
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Drefunds.home=" + Home.folder()));
-        Path classPath = Path.of(System.getProperty("java.class.path", ""));
-        command.addAll(
-                Files.isRegularFile(classPath)
-                        ? List.of(
-                                "-jar",
-                                Jars.unpack(classPath, folder.resolve("owner")).toString())
-                        : List.of("-cp", classPath.toString(), main));
+        command.addAll(List.of("-cp", classPath(), main));
         command.addAll(arguments);
         try {
             // No pipe to us: the owner goes on when we end.

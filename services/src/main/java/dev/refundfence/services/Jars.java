@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.UUID;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -25,6 +29,18 @@ public final class Jars {
         return Home.folder().resolve("ledger/target/ledger-exec.jar");
     }
 
+    /** The Java arguments that run the ledger's production jar with fault injection on its class path, from copies in the folder. */
+    static List<String> ledgerWithFaults(Path folder) {
+        Path ledger = unpack(ledger(), folder);
+        Path faults = copy(Home.folder().resolve("ledger-faults/target/ledger-faults.jar"), folder);
+        try (JarFile jar = new JarFile(ledger.toFile())) {
+            String main = jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
+            return List.of("-cp", ledger + File.pathSeparator + faults, main);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + ledger, e);
+        }
+    }
+
     /**
      * Unpacks it to run from, and answers the jar to start. From jars within a jar a service takes twice as long until it is ready. And a
      * build while the stack is up would change the jar under a running JVM, which then finds its classes no longer.
@@ -32,13 +48,29 @@ public final class Jars {
      * @throws ServiceMissingException if it is not built
      */
     public static Path unpack(Path jar, Path folder) {
+        return snapshot(jar, folder, Jars::extract);
+    }
+
+    /** As {@link #unpack}, for a plain jar. */
+    static Path copy(Path jar, Path folder) {
+        return snapshot(
+                jar,
+                folder,
+                (from, to) -> Files.copy(from, Files.createDirectory(to).resolve(from.getFileName())));
+    }
+
+    private interface Transfer {
+        void run(Path jar, Path folder) throws IOException;
+    }
+
+    private static Path snapshot(Path jar, Path folder, Transfer transfer) {
         if (!Files.isRegularFile(jar)) {
             throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
         }
         Path jars = Folders.create(folder.resolve("jars"));
         Path unpacked = jars.resolve(jar.getFileName() + "-" + fingerprint(jar));
         if (!Files.exists(unpacked)) {
-            publish(jar, jars, unpacked);
+            publish(jar, jars, unpacked, transfer);
             deleteOlder(jars, jar.getFileName() + "-");
         }
         return unpacked.resolve(jar.getFileName());
@@ -57,11 +89,11 @@ public final class Jars {
     }
 
     /** Whole or not at all, also when two start at once. */
-    private static void publish(Path jar, Path jars, Path unpacked) {
+    private static void publish(Path jar, Path jars, Path unpacked, Transfer transfer) {
         try {
             Path half = Files.createTempDirectory(jars, "half");
             try {
-                extract(jar, half.resolve("all"));
+                transfer.run(jar, half.resolve("all"));
                 Files.move(half.resolve("all"), unpacked, StandardCopyOption.ATOMIC_MOVE);
             } catch (FileSystemException taken) {
                 if (!Files.exists(unpacked)) {

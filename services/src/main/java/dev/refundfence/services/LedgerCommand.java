@@ -20,19 +20,19 @@ public final class LedgerCommand {
      * @throws ServiceMissingException if its jar or a database is missing, or a running stack uses the folder
      */
     public static int run(Progress progress, Path folder, List<String> arguments) throws InterruptedException {
-        Path jar = Jars.unpack(Jars.ledger(), folder.resolve("ledger-command"));
+        List<String> program = Jars.ledgerWithFaults(folder.resolve("ledger-command"));
         if (System.getenv().containsKey("LEDGER_DB_URL")) {
-            return run(jar, arguments, Map.of());
+            return run(program, arguments, Map.of());
         }
         Optional<SchemaAccess> running =
                 StackState.running(folder).flatMap(state -> KeptAccess.read(Stack.ledgerAccess(folder)));
         if (running.isPresent()) {
             progress.say("ledger: with the database of the stack that is up");
-            return run(jar, arguments, environment(running.get()));
+            return run(program, arguments, environment(running.get()));
         }
         DatabasePlace place = DatabasePlace.kept(folder.resolve("database"));
         try (DatabaseServer database = DatabaseServer.find(progress, place)) {
-            return run(jar, arguments, environment(database.createSchema("ledger")));
+            return run(program, arguments, environment(database.createSchema("ledger")));
         }
     }
 
@@ -43,11 +43,12 @@ public final class LedgerCommand {
                 "LEDGER_DB_PASSWORD", schema.migrationPassword());
     }
 
-    private static int run(Path jar, List<String> arguments, Map<String, String> environment)
+    private static int run(List<String> program, List<String> arguments, Map<String, String> environment)
             throws InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar", jar.toString()));
+        command.add("--enable-native-access=ALL-UNNAMED");
+        command.addAll(program);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(environment);

@@ -11,6 +11,16 @@ package dev.refundfence.services;
  */
 public record SchemaAccess(String url, String migrationUser, String migrationPassword, String user, String password) {
 
+    /** Creates the application's tables and grants {@code user} its rights. This module does not know those tables. */
+    @FunctionalInterface
+    public interface Migration {
+        void run(String url, String migrationUser, String migrationPassword, String user, String password);
+    }
+
+    public void migrate(Migration migration) {
+        migration.run(url, migrationUser, migrationPassword, user, password);
+    }
+
     /** Without the passwords: a record that is printed by accident must not leak them. */
     @Override
     public String toString() {

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 
 /**
  * Database, Temporal, ledger and application on this machine, each a process of its own. Whatever was started is stopped in the
@@ -51,13 +50,13 @@ public final class Stack implements AutoCloseable {
      * @param migrate makes the application's tables; the application is not given the password for that
      * @throws ServiceMissingException if a part cannot be had or a port is taken; what had been started is stopped again
      */
-    public static Stack start(Progress progress, StackPlan plan, Consumer<SchemaAccess> migrate) {
+    public static Stack start(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
         try {
             Stack stack = new Stack(progress, plan, services(progress, plan, started));
             started.push(stack.application::stop);
             JavaService ledger = stack.ledger.launch();
-            migrate.accept(stack.applicationSchema());
+            stack.applicationSchema().migrate(migrate);
             List.of(ledger, stack.application.launch()).forEach(JavaService::awaitReady);
             return stack;
         } catch (RuntimeException e) {
@@ -109,11 +108,6 @@ public final class Stack implements AutoCloseable {
         started.push(ledger::stop);
 
         return new Services(database, temporal, settings, ledger);
-    }
-
-    /** The application's schema in the stack that runs there, without the migration user; empty if none runs. */
-    public static Optional<SchemaAccess> runningSchema(Path folder) {
-        return StackState.running(folder).flatMap(state -> KeptAccess.read(folder.resolve(APPLICATION_ACCESS)));
     }
 
     static Path ledgerAccess(Path folder) {

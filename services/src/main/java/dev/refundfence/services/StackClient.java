@@ -2,7 +2,6 @@ package dev.refundfence.services;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The one order service that a stack knows: whose requests `submit`, `get` and the like sign. Its secret is new with each stack.
@@ -21,19 +20,8 @@ public record StackClient(String scope, String secret) {
         return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS));
     }
 
-    /** Where a running stack keeps it. */
-    public static Path file(Path folder) {
-        return folder.resolve("client.access");
-    }
-
     void save(Path folder) {
-        KeptAccess.write(file(folder), List.of(scope, secret));
-    }
-
-    /** That of the stack that runs there; empty if none does. */
-    public static Optional<StackClient> running(Path folder) {
-        List<String> lines = StackState.running(folder).isEmpty() ? List.of() : Folders.lines(file(folder));
-        return lines.size() != 2 ? Optional.empty() : Optional.of(new StackClient(lines.get(0), lines.get(1)));
+        KeptAccess.write(folder.resolve("client.access"), List.of(scope, secret));
     }
 
     /** Without the secret. */

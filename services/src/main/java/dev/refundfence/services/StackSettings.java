@@ -130,7 +130,7 @@ record StackSettings(
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
         return new JavaService.Recipe(
                 "ledger",
-                List.of("-jar", "" + Jars.unpack(Jars.ledger(), plan.folder())),
+                Jars.ledgerWithFaults(plan.folder()),
                 List.of(),
                 environment,
                 plan.port(StackPort.LEDGER),

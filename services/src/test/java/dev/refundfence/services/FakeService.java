@@ -43,6 +43,7 @@ public final class FakeService {
     static void packInto(Path home) throws IOException, URISyntaxException {
         pack(home.resolve("src/target/refunds-exec.jar"));
         pack(home.resolve("ledger/target/ledger-exec.jar"));
+        pack(home.resolve("ledger-faults/target/ledger-faults.jar"));
     }
 
     private static void pack(Path jar) throws IOException, URISyntaxException {

@@ -19,13 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real database and Temporal; the ledger and the application are {@link FakeService}. */
 @Tag("service")
 class StackTest {
+    private static final SchemaAccess.Migration NO_MIGRATION = (url, owner, ownerPassword, user, password) -> {};
+
     @TempDir
     Path home;
 
     /** A stack in a JVM of its own that can be stopped and killed. */
     static final class Owner {
         public static void main(String[] arguments) {
-            Stack stack = Stack.start(Progress.to(System.out), StackPlan.passing(Path.of(arguments[0])), schema -> {});
+            Stack stack = Stack.start(Progress.to(System.out), StackPlan.passing(Path.of(arguments[0])), NO_MIGRATION);
             long first = stack.applicationProcess().orElseThrow().pid();
             stack.killApplication();
             stack.startApplication();
@@ -77,7 +79,7 @@ class StackTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             StackPlan plan = new StackPlan(
                     home, Map.of(StackPort.LEDGER, taken.getLocalPort()), TemporalPlace.Keeping.MEMORY, Map.of());
-            assertThatThrownBy(() -> Stack.start(line -> {}, plan, schema -> {}))
+            assertThatThrownBy(() -> Stack.start(line -> {}, plan, NO_MIGRATION))
                     .isInstanceOf(ServiceMissingException.class)
                     .hasMessageContaining("port " + taken.getLocalPort())
                     .hasMessageContaining("STACK_LEDGER_PORT");

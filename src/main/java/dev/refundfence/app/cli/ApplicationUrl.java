@@ -1,6 +1,5 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.services.StackState;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -13,9 +12,7 @@ final class ApplicationUrl {
     static String find(Map<String, String> given, Path folder) {
         String url = given.getOrDefault(
                 "REFUNDS_URL",
-                StackState.running(folder)
-                        .map(state -> state.addresses().get("application"))
-                        .orElse("http://127.0.0.1:8080"));
+                LocalStack.running(folder).flatMap(LocalStack::applicationUrl).orElse("http://127.0.0.1:8080"));
         if (!url.matches("https?://[^/?#]+/*")) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must be like http://127.0.0.1:8080, with nothing behind the port, but is " + url);

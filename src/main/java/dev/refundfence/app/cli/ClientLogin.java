@@ -2,7 +2,6 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.SignedRequests;
 import dev.refundfence.app.cli.call.Connection;
-import dev.refundfence.services.StackClient;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import java.nio.file.Path;
@@ -22,9 +21,10 @@ record ClientLogin(String url, String scope, String secret) {
         if (scope != null && secret != null) {
             return new ClientLogin(url, scope, secret);
         }
-        return StackClient.running(folder)
-                .filter(client -> secret == null && (scope == null || scope.equals(client.scope())))
-                .map(client -> new ClientLogin(url, client.scope(), client.secret()))
+        return LocalStack.running(folder)
+                .flatMap(LocalStack::client)
+                .filter(client -> secret == null && (scope == null || scope.equals(client.name())))
+                .map(client -> new ClientLogin(url, client.name(), client.secret()))
                 .orElseThrow(() -> new IllegalArgumentException("which order service asks? Set "
                         + (scope == null ? "REFUNDS_CLIENT to its name" : "")
                         + (scope == null && secret == null ? " and " : "")
@@ -33,7 +33,7 @@ record ClientLogin(String url, String scope, String secret) {
     }
 
     static Connection connect() {
-        return find(System.getenv(), StackFolder.path()).connection();
+        return find(System.getenv(), LocalStack.folder()).connection();
     }
 
     Connection connection() {

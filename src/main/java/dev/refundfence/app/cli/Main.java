@@ -6,12 +6,12 @@ import dev.refundfence.app.cli.KeyCommand.History;
 import dev.refundfence.app.cli.ProviderCommand.Budget;
 import dev.refundfence.app.cli.ProviderCommand.Pause;
 import dev.refundfence.app.cli.ProviderCommand.Resume;
+import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
-import dev.refundfence.services.ServiceMissingException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -28,12 +28,8 @@ import picocli.CommandLine.Spec;
         version = "refund-fence 0.1.0",
         description = "A refund processor that cannot pay twice.",
         subcommands = {
-            DemoCommand.class,
-            Up.class,
-            Down.class,
             Migrate.class,
             Serve.class,
-            Ledger.class,
             Submit.class,
             Get.class,
             ListCommand.class,
@@ -61,20 +57,23 @@ import picocli.CommandLine.Spec;
             "Completion for your shell: source <(./refunds generate-completion)"
         })
 public final class Main implements Runnable {
-    private static final Set<String> TAKING_SETTINGS = Set.of("serve", "ledger");
-
     @Spec
     @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
     private CommandSpec spec;
 
     /** Ends the JVM with the status of the command, except for `serve`, which ends when it is told to. */
     public static void main(String[] arguments) {
+        execute(Main::commandLine, arguments);
+    }
+
+    /** As {@link #main}, for a command line with more commands. It is created after logging is configured. */
+    public static void execute(Supplier<CommandLine> commandLine, String[] arguments) {
         // Libraries format numbers and change case in the default locale; the build checks only our own code.
         Locale.setDefault(Locale.ROOT);
         if (!List.of(arguments).contains("serve")) {
             System.setProperty("logback.configurationFile", "dev/refundfence/app/cli/quiet-logback.xml");
         }
-        int status = commandLine().execute(arguments);
+        int status = commandLine.get().execute(arguments);
         if (status != Serve.RUNNING) {
             System.exit(status);
         }
@@ -86,12 +85,8 @@ public final class Main implements Runnable {
         line.setExecutionExceptionHandler(Main::explain);
         // An argument that begins with @ is a body's file, and no list of arguments.
         line.setExpandAtFiles(false);
-        // Their settings look like options and are none of ours.
-        line.getSubcommands().forEach((name, command) -> {
-            if (TAKING_SETTINGS.contains(name)) {
-                command.setUnmatchedOptionsArePositionalParams(true);
-            }
-        });
+        // Its --key=value settings look like options.
+        line.getSubcommands().get("serve").setUnmatchedOptionsArePositionalParams(true);
         return line;
     }
 
@@ -105,12 +100,12 @@ public final class Main implements Runnable {
     private static int explain(Exception e, CommandLine line, CommandLine.ParseResult parsed) {
         PrintWriter err = line.getErr();
         return switch (e) {
-            case ServiceMissingException missing -> tell(err, missing.getMessage(), ExitStatus.SERVICE_MISSING);
-            case RefusedException refused -> tell(err, refused.getMessage(), ExitStatus.WRONG);
-            case IllegalArgumentException wrong -> tell(err, wrong.getMessage(), ExitStatus.USAGE);
+            case NoResponseException missing -> printError(err, missing.getMessage(), ExitStatus.SERVICE_MISSING);
+            case RefusedException refused -> printError(err, refused.getMessage(), ExitStatus.WRONG);
+            case IllegalArgumentException wrong -> printError(err, wrong.getMessage(), ExitStatus.USAGE);
             default ->
                 StartFailure.within(e)
-                        .map(failure -> tell(err, failure.message(), failure.status()))
+                        .map(failure -> printError(err, failure.message(), failure.status()))
                         .orElseGet(() -> unexpected(e, err));
         };
     }
@@ -120,8 +115,8 @@ public final class Main implements Runnable {
         return ExitStatus.WRONG;
     }
 
-    // Line by line: an argument or a file may hold anything, and is told of in messages of several lines.
-    private static int tell(PrintWriter err, @Nullable String message, int status) {
+    /** Prints the message without control characters, which an argument or a file may contain, and returns {@code status}. */
+    public static int printError(PrintWriter err, @Nullable String message, int status) {
         ("refunds: " + message).lines().map(Cells::clean).forEach(err::println);
         err.flush();
         return status;

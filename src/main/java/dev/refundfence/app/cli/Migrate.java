@@ -1,7 +1,6 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.DatabaseStart;
-import dev.refundfence.services.SchemaAccess;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -20,12 +19,12 @@ final class Migrate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DatabaseStart.migrate(new SchemaAccess(
+        DatabaseStart.migrate(
                 required("REFUNDS_DB_URL"),
                 required("REFUNDS_DB_MIGRATION_USER"),
                 System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", ""),
                 required("REFUNDS_DB_USER"),
-                System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", "")));
+                System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", ""));
         System.out.println("the tables are up to date");
         return ExitStatus.DONE;
     }

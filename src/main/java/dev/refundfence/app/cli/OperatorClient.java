@@ -22,7 +22,7 @@ final class OperatorClient {
     }
 
     static OperatorClient ofEnvironment() {
-        return new OperatorClient(OperatorLogin.find(System.getenv(), StackFolder.path()));
+        return new OperatorClient(OperatorLogin.find(System.getenv(), LocalStack.folder()));
     }
 
     JsonNode get(String path) {

@@ -1,12 +1,8 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.services.StackOperators;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where the desk is and who asks. From the environment, else from the stack that is up; never from arguments, which every process of the
@@ -29,18 +25,14 @@ record OperatorLogin(String url, String name, String password) {
         if (name != null && password != null) {
             return new OperatorLogin(url, name, password);
         }
-        return StackOperators.running(folder)
-                .flatMap(operators -> named(operators, name))
+        return LocalStack.running(folder).stream()
+                .flatMap(stack -> stack.operators().stream())
+                .filter(operator -> name == null || operator.name().equals(name))
+                .findFirst()
                 .map(operator -> new OperatorLogin(url, operator.name(), operator.secret()))
                 .orElseThrow(() -> new IllegalArgumentException("who are you? Set "
                         + (name == null ? "REFUNDS_OPERATOR and " : "")
                         + "REFUNDS_OPERATOR_PASSWORD, or start a stack with ./refunds up, which has operators"));
-    }
-
-    private static Optional<StackOperators.Operator> named(StackOperators operators, @Nullable String name) {
-        return Stream.of(operators.first(), operators.second())
-                .filter(operator -> name == null || operator.name().equals(name))
-                .findFirst();
     }
 
     /** Without the password. */

@@ -1,8 +1,8 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.cli.submit.Bar;
 import dev.refundfence.app.cli.submit.InputFile;
-import dev.refundfence.app.demo.Bar;
 import dev.refundfence.app.files.Columns;
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.CsvRow;

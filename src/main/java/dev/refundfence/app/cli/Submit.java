@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.cli.submit.Bar;
 import dev.refundfence.app.cli.submit.Check;
 import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.cli.submit.Outcomes;
@@ -7,7 +8,6 @@ import dev.refundfence.app.cli.submit.ResultFile;
 import dev.refundfence.app.cli.submit.Stop.Signals;
 import dev.refundfence.app.cli.submit.Submission;
 import dev.refundfence.app.cli.submit.Tally;
-import dev.refundfence.app.demo.Bar;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -140,7 +140,7 @@ final class Submit implements Callable<Integer> {
     }
 
     private int showOutcomes(InputFile input) throws IOException {
-        ClientLogin login = ClientLogin.find(System.getenv(), StackFolder.path());
+        ClientLogin login = ClientLogin.find(System.getenv(), LocalStack.folder());
         Map<Long, String> refusals = ResultFile.refusals(resultPath(input), head(input, login));
         OutcomeReport report = new OutcomeReport(spec.commandLine().getOut(), json);
         new Outcomes(login.connection(), Duration.ofSeconds(patience), refusals, this::warn)
@@ -163,7 +163,7 @@ final class Submit implements Callable<Integer> {
     }
 
     private int send(InputFile input, long lines) throws IOException {
-        ClientLogin login = ClientLogin.find(System.getenv(), StackFolder.path());
+        ClientLogin login = ClientLogin.find(System.getenv(), LocalStack.folder());
         Path kept = resultPath(input);
         Tally tally = new Tally();
         try (ResultFile answers = ResultFile.open(kept, head(input, login), again, tally);

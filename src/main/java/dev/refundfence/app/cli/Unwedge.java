@@ -1,7 +1,6 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.services.StackClient;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +56,9 @@ final class Unwedge implements Callable<Integer> {
     private String owner() {
         return Optional.ofNullable(scope)
                 .or(() -> Optional.ofNullable(System.getenv("REFUNDS_CLIENT")))
-                .or(() -> StackClient.running(StackFolder.path()).map(StackClient::scope))
+                .or(() -> LocalStack.running(LocalStack.folder())
+                        .flatMap(LocalStack::client)
+                        .map(LocalStack.Login::name))
                 .orElseThrow(() -> new IllegalArgumentException("whose refund is it? Name its caller with --scope"));
     }
 }

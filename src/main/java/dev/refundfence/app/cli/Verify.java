@@ -1,7 +1,6 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.DatabaseStart;
-import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
@@ -58,8 +57,8 @@ final class Verify implements Callable<Integer> {
             return new DatabaseLogin(
                     url, given.getOrDefault("REFUNDS_DB_USER", ""), given.getOrDefault("REFUNDS_DB_PASSWORD", ""));
         }
-        return Stack.runningSchema(StackFolder.path())
-                .map(schema -> new DatabaseLogin(schema.url(), schema.user(), schema.password()))
+        return LocalStack.running(LocalStack.folder())
+                .flatMap(LocalStack::database)
                 .orElseThrow(
                         () -> new IllegalArgumentException("which database? Set REFUNDS_DB_URL, REFUNDS_DB_USER and"
                                 + " REFUNDS_DB_PASSWORD, or start a stack with ./refunds up"));

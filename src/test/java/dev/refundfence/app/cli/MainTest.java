@@ -30,11 +30,7 @@ class MainTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "demo",
-                "up",
-                "down",
                 "serve",
-                "ledger",
                 "submit",
                 "get",
                 "list",
@@ -64,17 +60,6 @@ class MainTest {
     }
 
     @Test
-    void nothing_to_stop_is_not_an_error() {
-        assertThat(run("down")).isEqualTo(ExitStatus.DONE);
-    }
-
-    @Test
-    void ledger_that_is_not_built_is_a_missing_service_with_the_remedy() {
-        assertThat(run("ledger", "verify", "--server.port=1")).isEqualTo(ExitStatus.SERVICE_MISSING);
-        assertThat(err.toString()).contains("./refunds build");
-    }
-
-    @Test
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
         var differences = List.of(new BookDifference("reserved_minor", "payment shop/p", 15, 1));
 
@@ -86,7 +71,7 @@ class MainTest {
     @Test
     void shell_completion_knows_the_commands() {
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
-        assertThat(out.toString()).contains("complete", "ledger", "serve");
+        assertThat(out.toString()).contains("complete", "serve");
     }
 
     private int run(String... arguments) {

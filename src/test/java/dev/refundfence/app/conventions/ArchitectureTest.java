@@ -277,7 +277,7 @@ class ArchitectureTest {
                 .resideInAPackage(BASE + ".app.sweep..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(BASE + ".app.cli..", BASE + ".app.demo..")
+                .resideInAnyPackage(BASE + ".app.cli..")
                 .check(CODE);
     }
 

@@ -28,6 +28,16 @@ class LauncherTest {
     }
 
     @Test
+    void long_run_that_does_not_exist_is_refused_before_anything_is_built() throws Exception {
+        Process launcher = run("test", "--all", "soak", "-Dsoak.seconds=1", "chrashes");
+
+        assertThat(text(launcher))
+                .contains("there is no long run chrashes", "crashes")
+                .doesNotContain("building");
+        assertThat(launcher.waitFor()).isEqualTo(2);
+    }
+
+    @Test
     void no_command_is_a_usage_error_with_the_commands() throws Exception {
         Process launcher = run();
 
@@ -39,7 +49,7 @@ class LauncherTest {
     void every_command_of_the_command_line_is_let_through_and_named_in_the_help() throws IOException {
         Set<String> commands = Main.commandLine().getSubcommands().keySet();
         List<String> letThrough = Files.readAllLines(LAUNCHER).stream()
-                .filter(line -> line.contains("| generate-completion |"))
+                .filter(line -> line.contains("| build | help |"))
                 .flatMap(line -> Stream.of(line.strip().split("[ |)]+")))
                 .toList();
 
@@ -52,9 +62,11 @@ class LauncherTest {
 
     @Test
     void builds_again_only_after_a_change_and_a_deleted_file_is_one(@TempDir Path home) throws Exception {
-        Path source = project(
-                home,
-                "mkdir -p src/target ledger/target; touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar");
+        Path source = project(home, """
+        mkdir -p src/target ledger/target ledger-faults/target demo/target
+        touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar ledger-faults/target/ledger-faults.jar demo/target/demo.jar
+        echo "$(pwd -P)/src/target/refunds.jar" >demo/target/classpath.txt
+        """);
 
         assertThat(in(home, "build")).contains("building").endsWith("exit 0");
         assertThat(in(home, "build")).doesNotContain("building");

@@ -28,7 +28,8 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
             Stream.of(LongRun.values()).map(LongRun::tag).collect(Collectors.joining(" | ", "!(", ")"));
 
     // The slowest modules start first, so that no core is idle at the end.
-    private static final List<String> FAST_TO_SLOW = List.of("services", "workflows", "ledger", "activities", "src");
+    private static final List<String> FAST_TO_SLOW =
+            List.of("services", "workflows", "ledger-faults", "demo", "ledger", "activities", "src");
 
     private static final List<String> JVM = List.of(
             "-ea",

@@ -35,7 +35,6 @@ class RefusedCallsTest {
     void unknown_query_parameter_is_refused() {
         assertThat(caller.post(DEBITS + "?dry_run=true", "pay-1", GOOD).code()).isEqualTo("parameter_invalid");
         assertThat(caller.get(DEBITS + "/pay-1/refunds?limt=1").code()).isEqualTo("parameter_invalid");
-        assertThat(caller.get("/ledger/_faults/movements?refTx=a").code()).isEqualTo("parameter_invalid");
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package dev.refundfence.app.cli.call;
 
-import dev.refundfence.services.ServiceMissingException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -54,7 +53,7 @@ public final class Connection {
     /**
      * Sends the request once and gives whatever came back.
      *
-     * @throws ServiceMissingException if nothing came back; unless nobody answers there at all, the request may have been carried out
+     * @throws NoResponseException if nothing came back; unless nobody answers there at all, the request may have been carried out
      */
     public Reply send(Call call) {
         RestClient.RequestBodySpec request =
@@ -68,7 +67,7 @@ public final class Connection {
         try {
             return Objects.requireNonNull(request.exchange((sent, heard) -> read(heard)));
         } catch (ResourceAccessException away) {
-            throw new ServiceMissingException(explain(call, away), away);
+            throw new NoResponseException(explain(call, away), away);
         }
     }
 

@@ -2,11 +2,11 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
+import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.Order.RefundLine;
 import dev.refundfence.app.cli.submit.Sender.Verdict;
-import dev.refundfence.services.ServiceMissingException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -75,7 +75,7 @@ public final class Outcomes {
     private Outcome lookUp(long line, RefundLine order) {
         Reply reply = sender.send(Call.get("/v1/refunds/" + Call.part(order.key())));
         if (reply == null) {
-            throw new ServiceMissingException(
+            throw new NoResponseException(
                     "no answer from " + connection.url() + " about line " + line + "; run the same command again");
         }
         // Another service's 404, or that of an unknown path, does not say that the refund is missing.

@@ -2,10 +2,10 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
+import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.Answer.Status;
-import dev.refundfence.services.ServiceMissingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -61,7 +61,7 @@ final class Sender {
                     news.accept("");
                     return reply;
                 }
-            } catch (ServiceMissingException unknown) {
+            } catch (NoResponseException unknown) {
                 again = new Verdict.Retry("no answer from " + connection.url(), null);
             }
             Duration wait = wait(tries, again.retryAfter());

@@ -1,7 +1,6 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Connection;
-import dev.refundfence.app.demo.Bar;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

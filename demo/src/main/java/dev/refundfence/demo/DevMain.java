@@ -1,0 +1,35 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.app.cli.Main;
+import dev.refundfence.services.ServiceMissingException;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+
+/** The production command line plus the commands that start services on a developer's machine. */
+public final class DevMain {
+    private DevMain() {}
+
+    public static void main(String[] arguments) {
+        Main.execute(DevMain::commandLine, arguments);
+    }
+
+    static CommandLine commandLine() {
+        CommandLine line = Main.commandLine();
+        List<String> production = List.copyOf(line.getSubcommands().keySet());
+        line.addSubcommand(new DemoCommand()).addSubcommand(new Up()).addSubcommand(new Down());
+        // The help lists commands in the order in which they were added.
+        for (String name : production) {
+            line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
+            if (name.equals("serve")) {
+                // Its --key=value settings look like options.
+                line.addSubcommand(new CommandLine(new Ledger()).setUnmatchedOptionsArePositionalParams(true));
+            }
+        }
+        IExecutionExceptionHandler others = line.getExecutionExceptionHandler();
+        return line.setExecutionExceptionHandler((e, command, parsed) -> e instanceof ServiceMissingException
+                ? Main.printError(command.getErr(), e.getMessage(), ExitStatus.SERVICE_MISSING)
+                : others.handleExecutionException(e, command, parsed));
+    }
+}

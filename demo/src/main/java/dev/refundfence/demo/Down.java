@@ -1,0 +1,35 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.app.cli.ExitStatus;
+import dev.refundfence.app.cli.LocalStack;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.StackState;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** Stops what {@link Up} started, and nothing else. */
+@Command(
+        name = "down",
+        mixinStandardHelpOptions = true,
+        description = "Stops the stack that `up` started. Its data stay in .cache/stack.")
+final class Down implements Callable<Integer> {
+    @Override
+    public Integer call() {
+        Progress progress = Progress.to(System.out);
+        Optional<StackState> running = StackState.running(LocalStack.folder());
+        if (running.isEmpty()) {
+            progress.say("no stack is running (looked in " + LocalStack.folder() + ")");
+            return ExitStatus.DONE;
+        }
+        progress.say("stopping application, ledger, Temporal, database (process "
+                + running.get().pid() + ")");
+        if (running.get().stop(LocalStack.folder())) {
+            progress.say("stopped");
+            return ExitStatus.DONE;
+        }
+        progress.say(
+                "it has not ended after 2 minutes: see " + LocalStack.folder().resolve("stack.log"));
+        return ExitStatus.WRONG;
+    }
+}

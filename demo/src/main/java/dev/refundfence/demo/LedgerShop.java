@@ -1,0 +1,142 @@
+package dev.refundfence.demo;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.refundfence.app.SignedRequests;
+import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.signature.Signer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+/** The shop's own dealings with the ledger: it takes payments there, asks for faults, and in the end asks what really moved. */
+final class LedgerShop implements FaultyProvider {
+
+    private final RestClient ledger;
+
+    LedgerShop(String baseUrl, Signer signer) {
+        ledger = RestClient.builder()
+                .baseUrl(baseUrl)
+                .requestInterceptor(new SignedRequests(signer))
+                .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)
+                .build();
+    }
+
+    /** Opens the shopper's wallet and debits the order from it. */
+    @Override
+    public void take(PaidOrder order) {
+        post(
+                "/ledger/v1/wallets",
+                null,
+                Map.of(
+                        "account_id",
+                        order.account(),
+                        "currency",
+                        order.currency(),
+                        "balance_minor",
+                        order.capturedMinor()));
+        post(
+                "/ledger/v1/debits",
+                order.debit(),
+                Map.of(
+                        "account_id",
+                        order.account(),
+                        "amount_minor",
+                        order.capturedMinor(),
+                        "currency",
+                        order.currency()));
+    }
+
+    private void post(String path, @Nullable String key, Map<String, Object> body) {
+        RestClient.RequestBodySpec request = ledger.post().uri(path);
+        if (key != null) {
+            request.header("Idempotency-Key", key);
+        }
+        request.body(body).retrieve().toBodilessEntity();
+    }
+
+    @Override
+    public void misbehave(List<Trouble> programme) {
+        ledger.put()
+                .uri("/ledger/_faults")
+                .body(Map.of(
+                        "faults",
+                        programme.stream()
+                                .flatMap(trouble -> trouble.faults().stream())
+                                .toList()))
+                .retrieve()
+                .toBodilessEntity();
+    }
+
+    @Override
+    public List<Long> misdeeds() {
+        Faults faults = ledger.get().uri("/ledger/_faults").retrieve().body(Faults.class);
+        return Objects.requireNonNull(faults, "the ledger answered no fault plan").faults().stream()
+                .map(Fault::struck)
+                .toList();
+    }
+
+    @Override
+    public Map<String, Sum> movedByPayment(List<PaidOrder> orders) {
+        // A refund that was refused is an entry too, and moved nothing.
+        return refundsByPayment(orders, entry -> entry.refundedMinor() > 0);
+    }
+
+    @Override
+    public Map<String, Sum> returnedByPayment(List<PaidOrder> orders) {
+        return refundsByPayment(orders, entry -> entry.status().equals("RETURNED"));
+    }
+
+    private Map<String, Sum> refundsByPayment(List<PaidOrder> orders, Predicate<Entry> wanted) {
+        Map<String, Sum> sums = new HashMap<>();
+        for (PaidOrder order : orders) {
+            sums.put(order.paymentId(), refundsOf(order.debit(), wanted));
+        }
+        return sums;
+    }
+
+    private Sum refundsOf(String debit, Predicate<Entry> wanted) {
+        Sum sum = Sum.NOTHING;
+        String cursor = null;
+        do {
+            Page page = page(debit, cursor);
+            for (Entry entry : page.items()) {
+                sum = wanted.test(entry) ? sum.and(entry.amountMinor()) : sum;
+            }
+            cursor = page.nextCursor();
+        } while (cursor != null);
+        return sum;
+    }
+
+    private Page page(String debit, @Nullable String cursor) {
+        Page page = ledger.get()
+                .uri(uri -> {
+                    uri.path("/ledger/v1/debits/{debit}/refunds");
+                    if (cursor != null) {
+                        uri.queryParam("cursor", cursor);
+                    }
+                    return uri.build(debit);
+                })
+                .retrieve()
+                .body(Page.class);
+        return Objects.requireNonNull(page, "the ledger answered no page");
+    }
+
+    private record Page(
+            List<Entry> items,
+            @JsonProperty("next_cursor") @Nullable String nextCursor) {}
+
+    private record Entry(
+            String status,
+            @JsonProperty("amount_minor") long amountMinor,
+            @JsonProperty("refunded_minor") long refundedMinor) {}
+
+    private record Faults(List<Fault> faults) {}
+
+    private record Fault(long struck) {}
+}

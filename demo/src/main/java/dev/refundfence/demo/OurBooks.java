@@ -1,0 +1,77 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.services.SchemaAccess;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** What our own tables say, read in plain SQL beside the application: the demonstration does not ask the code that it is about. */
+final class OurBooks implements AutoCloseable {
+
+    private final Connection connection;
+
+    OurBooks(SchemaAccess access) throws SQLException {
+        connection = DriverManager.getConnection(access.url(), access.user(), access.password());
+    }
+
+    /** Booked refunds by payment, without those whose money came back. */
+    Map<String, Sum> bookedByPayment() throws SQLException {
+        return sums("SELECT payment_id, COUNT(*), SUM(amount_minor) FROM payment_refunds WHERE returned_at IS NULL"
+                + " GROUP BY payment_id");
+    }
+
+    /** Refunds by state. */
+    Map<String, Long> states() throws SQLException {
+        return counts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
+    }
+
+    /** Refunds that were claimed and moved no money in the end: they failed, or it came back. */
+    long fruitless() throws SQLException {
+        return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
+    }
+
+    /** Calls that were begun, and whose caller was gone before it could write down what it heard. */
+    long unheard() throws SQLException {
+        return count("refund_attempts WHERE called_at IS NOT NULL AND heard IS NULL");
+    }
+
+    /** Calls that were begun, by kind. */
+    Map<String, Long> calls() throws SQLException {
+        return counts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
+    }
+
+    private long count(String rows) throws SQLException {
+        return counts("SELECT 'all', COUNT(*) FROM " + rows).getOrDefault("all", 0L);
+    }
+
+    private Map<String, Long> counts(String query) throws SQLException {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                counts.put(rows.getString(1), rows.getLong(2));
+            }
+        }
+        return counts;
+    }
+
+    private Map<String, Sum> sums(String query) throws SQLException {
+        Map<String, Sum> sums = new LinkedHashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                sums.put(rows.getString(1), new Sum(rows.getLong(2), rows.getLong(3)));
+            }
+        }
+        return sums;
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

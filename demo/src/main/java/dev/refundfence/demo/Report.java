@@ -1,0 +1,125 @@
+package dev.refundfence.demo;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The end of the demonstration: what was asked, what moved at the provider, what our books say, payment by payment. Three independent
+ * records, compared here and nowhere else.
+ *
+ * @param payments currency by payment
+ * @param asked accepted orders by payment
+ * @param moved refunds at the provider by payment, without those whose money came back
+ * @param returned refunds at the provider whose money came back, by payment
+ * @param booked refunds in our books by payment, without those that came back
+ * @param states refunds by state
+ */
+record Report(
+        Map<String, String> payments,
+        Map<String, Sum> asked,
+        Map<String, Sum> moved,
+        Map<String, Sum> returned,
+        Map<String, Sum> booked,
+        Map<String, Long> states) {
+
+    private static final int MOST_NAMED = 10;
+    private static final String REVIEW = "manual_review";
+    private static final List<String> OPEN = List.of("ready", "running");
+    private static final List<String> UNDECIDED = List.of("ready", "running", REVIEW);
+
+    /** Payments whose three records do not say the same. */
+    long differences() {
+        return payments.keySet().stream().filter(payment -> !agree(payment)).count();
+    }
+
+    /** Movements at the provider beyond what was asked, however they came about. */
+    long duplicates() {
+        return payments.keySet().stream()
+                .mapToLong(payment -> Math.max(
+                        0,
+                        of(moved, payment).plus(of(returned, payment)).count()
+                                - of(asked, payment).count()))
+                .sum();
+    }
+
+    boolean isClean() {
+        return differences() == 0 && duplicates() == 0 && open() == 0 && inReview() == 0;
+    }
+
+    private long open() {
+        return sum(OPEN, states);
+    }
+
+    /** Refunds that nobody has ended yet, neither a workflow nor a person. */
+    static long undecided(Map<String, Long> states) {
+        return sum(UNDECIDED, states);
+    }
+
+    private static long sum(List<String> wanted, Map<String, Long> states) {
+        return wanted.stream()
+                .mapToLong(state -> states.getOrDefault(state, 0L))
+                .sum();
+    }
+
+    private long inReview() {
+        return states.getOrDefault(REVIEW, 0L);
+    }
+
+    void print(PrintStream out) {
+        out.printf(
+                "%n%-10s %20s %22s %18s %20s%n",
+                "currency", "asked", "moved at the provider", "came back", "booked by us");
+        byCurrency()
+                .forEach((currency, row) -> out.printf(
+                        "%-10s %20s %22s %18s %20s%n",
+                        currency, show(row[0]), show(row[1]), show(row[2]), show(row[3])));
+        out.printf(
+                Locale.ROOT,
+                "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
+                open(),
+                inReview(),
+                differences(),
+                duplicates());
+        payments.keySet().stream()
+                .filter(payment -> !agree(payment))
+                .sorted()
+                .limit(MOST_NAMED)
+                .forEach(payment -> out.printf(
+                        "  %s: asked %s, moved %s, came back %s, booked %s%n",
+                        payment,
+                        show(of(asked, payment)),
+                        show(of(moved, payment)),
+                        show(of(returned, payment)),
+                        show(of(booked, payment))));
+    }
+
+    private Map<String, Sum[]> byCurrency() {
+        Map<String, Sum[]> rows = new TreeMap<>();
+        payments.forEach((payment, currency) -> {
+            Sum[] row = rows.computeIfAbsent(
+                    currency, any -> new Sum[] {Sum.NOTHING, Sum.NOTHING, Sum.NOTHING, Sum.NOTHING});
+            row[0] = row[0].plus(of(asked, payment));
+            row[1] = row[1].plus(of(moved, payment));
+            row[2] = row[2].plus(of(returned, payment));
+            row[3] = row[3].plus(of(booked, payment));
+        });
+        return rows;
+    }
+
+    private boolean agree(String payment) {
+        return Objects.equals(of(asked, payment), of(moved, payment).plus(of(returned, payment)))
+                && Objects.equals(of(moved, payment), of(booked, payment));
+    }
+
+    private static Sum of(Map<String, Sum> sums, String payment) {
+        return sums.getOrDefault(payment, Sum.NOTHING);
+    }
+
+    private static String show(Sum sum) {
+        return sum.count() + " = " + String.format(Locale.ROOT, "%,d", sum.minor());
+    }
+}

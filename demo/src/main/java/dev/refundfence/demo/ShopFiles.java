@@ -1,0 +1,71 @@
+package dev.refundfence.demo;
+
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.workflow.contract.RefundOrder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The shop's two files: what was paid, and what is to be given back. */
+final class ShopFiles {
+
+    /**
+     * One line of the payments' file.
+     *
+     * @param providerPaymentId at the ledger: account and debit, with a slash between
+     */
+    record PaidOrder(String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
+
+        String account() {
+            return providerPaymentId.substring(0, providerPaymentId.indexOf('/'));
+        }
+
+        String debit() {
+            return providerPaymentId.substring(providerPaymentId.indexOf('/') + 1);
+        }
+    }
+
+    private ShopFiles() {}
+
+    static List<PaidOrder> payments(Path file) {
+        return read(file).stream()
+                .map(line -> new PaidOrder(
+                        line.text("payment_id"),
+                        line.text("provider"),
+                        line.text("provider_payment_id"),
+                        line.whole("captured_minor"),
+                        line.text("currency")))
+                .toList();
+    }
+
+    /** {@code scope}: the caller in whose name they are asked for. */
+    static List<RefundOrder> refunds(Path file, String scope) {
+        return read(file).stream()
+                .map(line -> new RefundOrder(
+                        scope,
+                        line.text("operation_key"),
+                        line.text("payment_id"),
+                        line.whole("amount_minor"),
+                        line.text("currency"),
+                        line.text("reason"),
+                        null,
+                        null))
+                .toList();
+    }
+
+    private static List<CsvRow> read(Path file) {
+        try (CsvFile csv = new CsvFile(TextFiles.open(file))) {
+            List<CsvRow> rows = new ArrayList<>();
+            for (CsvRow row = csv.next(); row != null; row = csv.next()) {
+                rows.add(row);
+            }
+            return rows;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.refundfence.ledger.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.ledger.TestLedger;
+import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.services.DatabaseServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class FaultsEndpointTest {
+
+    @Test
+    void without_a_profile_it_does_not_exist() {
+        try (TestLedger ledger = TestLedger.start(DatabaseServer.shared().freshSchema())) {
+            Caller caller = Caller.fresh(ledger);
+            assertThat(caller.get("/ledger/_faults").code()).isEqualTo("not_found");
+            assertThat(caller.put("/ledger/_faults", "{\"faults\":[]}").status())
+                    .isEqualTo(404);
+            assertThat(caller.get("/ledger/_faults/movements").status()).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void unknown_query_parameter_is_refused() {
+        try (TestLedger ledger = TestLedger.start(
+                DatabaseServer.shared().freshSchema(),
+                "--spring.profiles.active=dev",
+                "--ledger.faults.plan={\"faults\":[]}")) {
+            assertThat(Caller.fresh(ledger)
+                            .get("/ledger/_faults/movements?refTx=a")
+                            .code())
+                    .isEqualTo("parameter_invalid");
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.store.database.DatabaseLogin;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * Reads the address and the logins of a stack that {@code ./refunds up} started, so that commands need no configuration on a developer's
+ * machine. The module {@code services} writes these files.
+ */
+public final class LocalStack {
+    /** A caller's scope and signing secret, or an operator's name and password. */
+    record Login(String name, String secret) {
+        /** Without the secret. */
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private final Path folder;
+    private final Properties state;
+
+    private LocalStack(Path folder, Properties state) {
+        this.folder = folder;
+        this.state = state;
+    }
+
+    /** The project's folder: {@code refunds.home} as the launcher sets it, else the working directory. */
+    public static Path home() {
+        return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
+    }
+
+    /** Where {@code ./refunds up} keeps its files. */
+    public static Path folder() {
+        return home().resolve(".cache/stack");
+    }
+
+    /** Empty unless the process that owns the stack in this folder is alive. */
+    static Optional<LocalStack> running(Path folder) {
+        Properties state = new Properties();
+        try {
+            state.load(new StringReader(read(folder.resolve("stack.properties"))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (state.isEmpty()) {
+            return Optional.empty();
+        }
+        // Process ids are reused, so the start time must match too.
+        return ProcessHandle.of(Long.parseLong(state.getProperty("pid", "0")))
+                .filter(ProcessHandle::isAlive)
+                .filter(owner -> startOf(owner) == Long.parseLong(state.getProperty("started-at", "0")))
+                .map(owner -> new LocalStack(folder, state));
+    }
+
+    Optional<String> applicationUrl() {
+        return state.stringPropertyNames().stream()
+                .filter(name -> name.matches("address\\.\\d+\\.application"))
+                .map(state::getProperty)
+                .findFirst();
+    }
+
+    Optional<Login> client() {
+        return lines("client.access", 2).map(lines -> new Login(lines.get(0), lines.get(1)));
+    }
+
+    List<Login> operators() {
+        return lines("operators.access", 4)
+                .map(lines -> List.of(new Login(lines.get(0), lines.get(1)), new Login(lines.get(2), lines.get(3))))
+                .orElse(List.of());
+    }
+
+    Optional<DatabaseLogin> database() {
+        // The second and third line are for the migration user, and are empty.
+        return lines("application.access", 5).map(lines -> new DatabaseLogin(lines.get(0), lines.get(3), lines.get(4)));
+    }
+
+    private Optional<List<String>> lines(String file, int expected) {
+        return Optional.of(read(folder.resolve(file)).lines().toList()).filter(lines -> lines.size() == expected);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.exists(file) ? Files.readString(file) : "";
+        } catch (NoSuchFileException justDeleted) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    /** Must match {@code StackState.startOf}: ticks since boot on Linux, elsewhere epoch milliseconds. */
+    private static long startOf(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+            return Long.parseLong(stat.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);
+        } catch (IOException noProc) {
+            return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+        }
+    }
+}
