@@ -24,18 +24,18 @@ import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The activities, by the names under which the workers register them. */
+/** Creates the activities. {@code application.yml} registers them with the workers by bean name. */
 @Configuration(proxyBeanMethods = false)
 class ActivityConfiguration {
 
     @Bean
-    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls switches) {
-        return new ProviderCall(calls, providers, switches, System::nanoTime);
+    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls controls) {
+        return new ProviderCall(calls, providers, controls, System::nanoTime);
     }
 
     @Bean
-    RateLimitedClaims lanes(Transactions transactions, Claims claims, RateLimits budgets) {
-        return new RateLimitedClaims(transactions, claims, budgets.configured());
+    RateLimitedClaims rateLimitedClaims(Transactions transactions, Claims claims, RateLimits rateLimits) {
+        return new RateLimitedClaims(transactions, claims, rateLimits.configured());
     }
 
     @Bean
@@ -49,14 +49,14 @@ class ActivityConfiguration {
     }
 
     @Bean
-    OrderSteps orderSteps(RefundIntake acceptances, Cancellations cancels, OrderVerifier verifier) {
-        return new OrderSteps(verifier, acceptances, cancels);
+    OrderSteps orderSteps(RefundIntake intake, Cancellations cancellations, OrderVerifier verifier) {
+        return new OrderSteps(verifier, intake, cancellations);
     }
 
     @Bean
     RefundActivities refundActivities(
-            OrderSteps orders, RateLimitedClaims lanes, ProviderCall providerCall, FencedWrites writes) {
-        return new RefundActivitiesImpl(orders, lanes, providerCall, writes);
+            OrderSteps orders, RateLimitedClaims rateLimitedClaims, ProviderCall providerCall, FencedWrites writes) {
+        return new RefundActivitiesImpl(orders, rateLimitedClaims, providerCall, writes);
     }
 
     @Bean

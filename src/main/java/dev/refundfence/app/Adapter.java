@@ -24,10 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The adapters that there are, each by the word of {@code refunds.providers.<name>.type}. A new provider is one more constant here: what it
- * needs of the settings, and how it is made of them.
- */
+/** The provider types that {@code refunds.providers.<name>.type} can select. To add a provider, add a constant here. */
 enum Adapter {
     LEDGER {
         @Override
@@ -37,25 +34,22 @@ enum Adapter {
 
         @Override
         void check(List<String> faults, String key, RefundsProperties.Provider provider) {
-            require(
-                    faults,
-                    provider.baseUrl() != null,
-                    key + ".base-url is not set: give the address where the provider answers");
+            require(faults, provider.baseUrl() != null, key + ".base-url is not set: give the provider's API address");
             require(
                     faults,
                     provider.secret() != null
                             && provider.secret().getBytes(StandardCharsets.UTF_8).length >= SigningSecret.MIN_BYTES,
-                    key + ".secret must be the text that we share with the provider, of at least "
-                            + SigningSecret.MIN_BYTES + " bytes; make one with: openssl rand -hex 32");
+                    key + ".secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
+                            + " bytes; make one with: openssl rand -hex 32");
             require(faults, Scope.isValid(provider.client()), key + ".client must be 1 to 64 characters of a-z 0-9 -");
         }
 
         @Override
         ProviderGateway gateway(RefundsProperties.Provider provider) {
             LedgerSettings settings = new LedgerSettings(
-                    given(provider.baseUrl()),
+                    required(provider.baseUrl()),
                     provider.account(),
-                    new Signer(provider.client(), SigningSecret.of(given(provider.secret()))),
+                    new Signer(provider.client(), SigningSecret.of(required(provider.secret()))),
                     provider.connectTimeoutOr(contract()),
                     provider.readTimeoutOr(contract()));
             return new LedgerGateway(settings, provider.contract()::on);
@@ -95,7 +89,7 @@ enum Adapter {
             StripeSettings settings = new StripeSettings(
                     Objects.requireNonNullElse(provider.baseUrl(), StripeSettings.USUAL_ADDRESS),
                     provider.account(),
-                    given(provider.apiKey()),
+                    required(provider.apiKey()),
                     provider.connectTimeoutOr(contract()),
                     provider.readTimeoutOr(contract()));
             return new StripeGateway(settings, provider.contract()::on);
@@ -107,27 +101,29 @@ enum Adapter {
         }
     };
 
-    /** What this kind of provider promises, before any agreement. */
+    /** The default contract, before any overrides from the configuration. */
     abstract ProviderContract contract();
 
-    /** Adds what is wrong with the settings that only this kind needs. {@code key}: where they stand. */
+    /** Adds the errors in the settings specific to this type. {@code key} is the prefix of the provider's settings. */
     abstract void check(List<String> faults, String key, RefundsProperties.Provider provider);
 
-    /** Makes it of settings that have no fault. */
+    /** Creates the gateway from validated settings. */
     abstract ProviderGateway gateway(RefundsProperties.Provider provider);
 
-    /** Reads its webhooks. Refuses what is no secret with an {@link IllegalArgumentException} that does not tell it. */
+    /**
+     * Creates the webhook reader. Throws {@link IllegalArgumentException} for an invalid secret, without quoting it.
+     */
     abstract WebhookReader webhooks(List<String> secrets);
 
-    /** The adapter of that type; empty if there is none. */
+    /** Returns the adapter for the type; empty if the type is unknown. */
     static Optional<Adapter> of(String type) {
         return Stream.of(values())
                 .filter(adapter -> adapter.word().equals(type))
                 .findFirst();
     }
 
-    /** All types, for people. */
-    static String words() {
+    /** Lists all types, for error messages. */
+    static String types() {
         return Stream.of(values()).map(Adapter::word).collect(Collectors.joining(" or "));
     }
 
@@ -135,7 +131,7 @@ enum Adapter {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    private static <T> T given(@Nullable T setting) {
+    private static <T> T required(@Nullable T setting) {
         return Objects.requireNonNull(setting, "checked by RefundsProperties.faults");
     }
 }

@@ -7,13 +7,13 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** The application alone, configured from outside; several can run side by side. */
+/** The Spring Boot application behind {@code ./refunds serve}. Several instances can run side by side. */
 @SpringBootApplication
 @ConfigurationPropertiesScan
 @EnableScheduling
 public class Application {
 
-    /** Runs until it is told to stop. Exits with 3 if the database or Temporal is not there. */
+    /** Runs until the process is stopped. Exits with 3 if the database or Temporal is unavailable. */
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(Application.class);
         application.addInitializers(context -> {

@@ -11,16 +11,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agreement changes in a provider's contract. Whatever is null stays as the adapter has it.
+ * Overrides for a provider's contract. A null value keeps the adapter's default.
  *
- * @param keyLife how long the provider remembers our key; zero: nothing is ever sent again
- * @param visibilityDelay how long until a refund shows in look-ups
- * @param notFoundTimes how many look-ups that find nothing mean anything
- * @param notFoundSpan over what time they must be spread
+ * @param keyLife how long the provider remembers our key; zero disables resends
+ * @param visibilityDelay how long until a refund appears in look-ups
+ * @param notFoundTimes how many empty look-ups are needed before a refund counts as absent
+ * @param notFoundSpan the minimum time that those look-ups must span
  * @param maxRequestsPerLookup how many requests one look-up may make
  * @param polling delays between look-ups of a pending refund; the last repeats
- * @param pendingFor how long a refund may be pending before a person decides
- * @param unknownFor how long an outcome may be unknown before a person decides
+ * @param pendingFor how long a refund may be pending before it goes to review
+ * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight the longest time after which an accepted request may still execute
  * @param webhookIsProof whether an authentic webhook is proof without a look-up
  */
@@ -36,7 +36,7 @@ record ContractSettings(
         @Nullable Duration maxInFlight,
         @Nullable Boolean webhookIsProof) {
 
-    /** {@code contract} with what is agreed instead. Refuses an impossible promise with an {@link IllegalArgumentException} that names its key. */
+    /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
     ProviderContract on(ProviderContract contract) {
         KeyPromise key = contract.key();
         LookupPromise lookup = contract.lookup();
@@ -61,7 +61,7 @@ record ContractSettings(
                         terms.exponents()));
     }
 
-    private static <T> T or(@Nullable T agreed, T usual) {
-        return Objects.requireNonNullElse(agreed, usual);
+    private static <T> T or(@Nullable T override, T usual) {
+        return Objects.requireNonNullElse(override, usual);
     }
 }

@@ -20,13 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Migrates the database, and opens it for the application unless it breaks a rule of the protocol. */
+/** Migrates the database, and opens it after checking the server settings that the protocol depends on. */
 public final class DatabaseStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStart.class);
 
-    // Every worker slot that runs a step holds a connection for one short transaction; more would only wait for each
-    // other's locks.
+    // A step holds a connection for one short transaction. More connections would only wait for each other's locks.
     private static final int CONNECTIONS = 20;
 
     private DatabaseStart() {}
@@ -62,9 +61,9 @@ public final class DatabaseStart {
     }
 
     /**
-     * Brings the tables to this version and grants the application's user its rights. Never called in the process that serves.
+     * Migrates the schema and grants the application user its rights. Never called in the serving process.
      *
-     * @throws StartRefusedException if the database does not answer or a migration fails
+     * @throws StartRefusedException if the database is unreachable or a migration fails
      */
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
@@ -101,7 +100,7 @@ public final class DatabaseStart {
         try {
             return List.of(Schema.hostOf(application));
         } catch (SQLException noLogin) {
-            // Migrating needs no password of that user. If the guess is wrong, the grant fails and says so.
+            // The migration does not need that user's password. If "%" is the wrong host, the grant reports it.
             LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
             return List.of("%");
         }
@@ -126,7 +125,7 @@ public final class DatabaseStart {
         }
     }
 
-    /** Turns a failure of the database at the start of a command into its cause and the fix for that cause. */
+    /** Turns a database failure at start-up into a message with the cause and the fix. */
     enum DatabaseAdvice {
         APPLICATION(
                 "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD",

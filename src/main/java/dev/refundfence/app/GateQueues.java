@@ -17,14 +17,14 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * The rate that Temporal's server holds for a provider's gate, across all workers. Set here it goes before what any worker asks for, and it is kept
- * for as long as the server keeps its data. Thread-safe.
+ * Sets the rate limit of a provider's gate on the Temporal server. It applies across all workers, overrides their own
+ * settings, and lasts as long as the server keeps its data. Thread-safe.
  */
 @Component
 class GateQueues {
 
     private static final Logger LOG = LoggerFactory.getLogger(GateQueues.class);
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final WorkflowServiceStubs stubs;
     private final String namespace;
@@ -35,14 +35,14 @@ class GateQueues {
     }
 
     /**
-     * Sets the rate, unless it is set already.
+     * Sets the rate limit if it differs from the current one.
      *
      * @param callsPerSecond more than zero
-     * @param why for whoever looks at the queue in Temporal
-     * @return whether the server can do that at all: the one inside a JVM cannot
-     * @throws StatusRuntimeException if Temporal does not answer
+     * @param why the reason, shown with the queue in Temporal
+     * @return false if the server does not support rate limits, like the embedded one
+     * @throws StatusRuntimeException if Temporal is unavailable
      */
-    boolean hold(String provider, double callsPerSecond, String why) {
+    boolean apply(String provider, double callsPerSecond, String why) {
         try {
             if (rate(provider) != (float) callsPerSecond) {
                 set(provider, callsPerSecond, why);
@@ -57,10 +57,10 @@ class GateQueues {
         }
     }
 
-    /** Zero where none is set. */
+    /** Returns zero if no rate limit is set. */
     private float rate(String provider) {
         return stubs.blockingStub()
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .describeTaskQueue(DescribeTaskQueueRequest.newBuilder()
                         .setNamespace(namespace)
                         .setTaskQueue(TaskQueue.newBuilder().setName(TaskQueues.gate(provider)))
@@ -75,7 +75,7 @@ class GateQueues {
 
     private void set(String provider, double callsPerSecond, String why) {
         var unused = stubs.blockingStub()
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .updateTaskQueueConfig(UpdateTaskQueueConfigRequest.newBuilder()
                         .setNamespace(namespace)
                         .setTaskQueue(TaskQueues.gate(provider))

@@ -14,11 +14,11 @@ final class HealthIndicators {
 
     private HealthIndicators() {}
 
-    /** Shows as {@code database}: whether it answers. An instance that can only read stays ready. */
+    /** Up while the database is reachable. An instance that can only read stays ready. */
     @Component("database")
     static class DatabaseHealth implements HealthIndicator {
 
-        private static final int PATIENCE_SECONDS = 2;
+        private static final int TIMEOUT_SECONDS = 2;
 
         private final DataSource dataSource;
 
@@ -29,14 +29,13 @@ final class HealthIndicators {
         @Override
         public Health health() {
             try (Connection connection = dataSource.getConnection()) {
-                return connection.isValid(PATIENCE_SECONDS)
+                return connection.isValid(TIMEOUT_SECONDS)
                         ? Health.up()
                                 .withDetail("product", connection.getMetaData().getDatabaseProductVersion())
                                 .build()
                         : missing("the connection is not valid");
             } catch (SQLException e) {
-                // The pool gives no cause if all its connections are in use; leaving the load to others would spread
-                // it.
+                // No cause means that the pool is exhausted. Reporting "down" would overload the other instances too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
                 return isBusy ? Health.up().withDetail("busy", true).build() : missing(e.toString());
             }
@@ -49,7 +48,7 @@ final class HealthIndicators {
         }
     }
 
-    /** Shows as {@code temporal}: whether the server answers. Refunds are still accepted while it does not. */
+    /** Up while Temporal is reachable. Refunds are still accepted while it is down. */
     @Component("temporal")
     static class TemporalHealth implements HealthIndicator {
 

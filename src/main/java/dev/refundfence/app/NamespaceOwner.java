@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Gives a Temporal namespace to one database (docs/operating.md). Two would take each other's orders and steps.
+ * Binds a Temporal namespace to one database (docs/operating.md). Two databases in one namespace would process each
+ * other's tasks.
  *
- * <p>The owner's name is kept in a paused schedule: creating one is atomic, needs no administrator's rights, outlasts retention,
- * and adds nothing to the list of workflows. Thread-safe.
+ * <p>The owner's name is stored in a paused schedule. Creating one is atomic and needs no administrator rights; it
+ * outlasts retention and does not appear in the workflow list. Thread-safe.
  */
 final class NamespaceOwner {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceOwner.class);
@@ -37,7 +38,7 @@ final class NamespaceOwner {
     private final String namespace;
     private final Supplier<DatabaseName> database;
 
-    /** More than one after a failover. */
+    /** The names that this process's database has had; more than one after a failover. */
     private final Set<DatabaseName> ownNames = new HashSet<>();
 
     /** {@code database}: reads the name of the database that this process is connected to. */
@@ -49,14 +50,14 @@ final class NamespaceOwner {
         this.database = database;
     }
 
-    /** Takes the namespace if it is free; refuses the start if it is another database's or that cannot be read. */
+    /** Takes the namespace if it is free. Refuses the start if another database owns it or the owner cannot be read. */
     void requireOurs() {
         try {
             claim();
         } catch (ScheduleException e) {
             Status status = Status.fromThrowable(e);
             throw StartRefusedException.serviceMissing(
-                    "Temporal does not tell which database uses namespace '" + namespace + "': " + status.getCode()
+                    "Cannot read from Temporal which database uses namespace '" + namespace + "': " + status.getCode()
                             + " " + status.getDescription()
                             + "\nAllow this client to create, describe and update the schedule " + ID
                             + ", and check that Temporal's own worker service runs.",
@@ -67,17 +68,19 @@ final class NamespaceOwner {
     @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
     void stopIfTaken() {
         if (!isStillOurs()) {
-            // No orderly stop: that would go on polling for the other database's work. A crash loses nothing.
+            // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
             Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
         }
     }
 
-    /** For a running process, since Temporal can lose its data. False only if another database is known to have the namespace. */
+    /**
+     * Checks again, because Temporal can lose its data. False only if another database is known to own the namespace.
+     */
     boolean isStillOurs() {
         try {
             claim();
         } catch (ScheduleException | DatabaseFailedException e) {
-            LOG.warn("the namespace's owner could not be checked, the next round will: {}", e.getMessage());
+            LOG.warn("the namespace's owner could not be checked, will retry: {}", e.getMessage());
         } catch (StartRefusedException taken) {
             LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
             return false;
@@ -112,13 +115,13 @@ final class NamespaceOwner {
             schedules.createSchedule(
                     ID, schedule(ours), ScheduleOptions.newBuilder().build());
         } catch (ScheduleAlreadyRunningException owned) {
-            // Not the note: anybody who pauses the schedule in the UI overwrites that.
+            // The owner is read from the workflow id, because pausing the schedule in the UI overwrites the note.
             return schedules.getHandle(ID).describe().getSchedule().getAction()
                             instanceof ScheduleActionStartWorkflow action
                     ? action.getOptions().getWorkflowId()
                     : "unknown";
         } catch (ScheduleException e) {
-            // The test server inside a JVM has no schedules, and serves one stack only.
+            // The embedded test server has no schedules, and serves only one stack.
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** What every instance looks after now and then: two that do the same do no harm. */
+/** Maintenance that every instance runs. It is idempotent, so instances need no coordination. */
 @Component
 class PeriodicTasks {
 
@@ -33,7 +33,7 @@ class PeriodicTasks {
     @Scheduled(fixedRate = SECONDS, initialDelay = 0, timeUnit = TimeUnit.SECONDS)
     void run() {
         pauseSendsIfServerChanged();
-        rateLimits.hold();
+        rateLimits.applyAll();
     }
 
     /**
@@ -46,7 +46,7 @@ class PeriodicTasks {
                 providers.forEach(this::pause);
             }
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("the database's identity could not be read, the next round will: {}", e.getMessage());
+            LOG.warn("the database's identity could not be read, will retry: {}", e.getMessage());
         }
     }
 

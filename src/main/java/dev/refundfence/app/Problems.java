@@ -11,17 +11,17 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** What the store throws, as problems, at every door. To repeat a request is always safe here: the same words are the same fact. */
+/** Maps database failures to 503 responses for all endpoints. Every request is idempotent, so a retry is safe. */
 @RestControllerAdvice
 public class Problems extends ProblemAnswers {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
 
-    // A call is several transactions: the last one's failure does not say that the first one stored nothing.
+    // A request can span several transactions, so earlier ones may have committed.
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
-    ResponseEntity<Problem> away(RuntimeException trouble) {
-        LOG.warn("A call got no answer of the database: {}", trouble.getMessage());
-        String why = trouble instanceof DatabaseFailedException failed && failed.isOverload()
+    ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
+        LOG.warn("A request failed on the database: {}", failure.getMessage());
+        String why = failure instanceof DatabaseFailedException failed && failed.isOverload()
                 ? "all database connections are in use, and a part of the request may be done"
                 : "nobody knows whether it was stored";
         return respond(

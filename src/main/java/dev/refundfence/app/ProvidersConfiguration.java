@@ -10,7 +10,7 @@ import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The providers that the configuration names. */
+/** Creates the gateways and webhook endpoints of the enabled providers. */
 @Configuration(proxyBeanMethods = false)
 class ProvidersConfiguration {
 
@@ -26,16 +26,16 @@ class ProvidersConfiguration {
     }
 
     @Bean
-    WebhookEndpoints doors(RefundsProperties properties, Providers providers) {
-        Map<String, Endpoint> doors = new LinkedHashMap<>();
+    WebhookEndpoints webhookEndpoints(RefundsProperties properties, Providers providers) {
+        Map<String, Endpoint> endpoints = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 boolean isProof = providers.get(name).contract().terms().webhookIsProof();
-                EvidenceSource teller = new EvidenceSource(name, provider.account(), isProof);
-                doors.put(name, new Endpoint(teller, adapter(provider).webhooks(provider.webhookSecrets())));
+                EvidenceSource source = new EvidenceSource(name, provider.account(), isProof);
+                endpoints.put(name, new Endpoint(source, adapter(provider).webhooks(provider.webhookSecrets())));
             }
         });
-        return new WebhookEndpoints(doors);
+        return new WebhookEndpoints(endpoints);
     }
 
     private static Adapter adapter(RefundsProperties.Provider provider) {

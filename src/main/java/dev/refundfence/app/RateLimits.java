@@ -12,27 +12,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many calls a second each provider gets: what an operator set, else what is configured, else what its contract says. What an operator set is
- * kept in the database, and Temporal's server holds it at the provider's gate. Thread-safe.
+ * The rate limit of each provider: the operator's value, else the configured one, else the contract's. The operator's
+ * value is stored in the database, and Temporal enforces it at the provider's gate. Thread-safe.
  */
 public final class RateLimits {
 
     private static final Logger LOG = LoggerFactory.getLogger(RateLimits.class);
 
-    /** Sets the rate of a provider's gate; answers whether the server can hold one. */
+    /** Sets the rate limit of a provider's gate. */
     public interface Gate {
-        /** Throws what gRPC says while Temporal does not answer. */
-        boolean hold(String provider, double callsPerSecond, String why);
+        /**
+         * Returns false if the server does not support rate limits. Throws the gRPC error if Temporal is unavailable.
+         */
+        boolean apply(String provider, double callsPerSecond, String why);
     }
 
     private final Map<String, Double> configured;
-    private final ProviderControls switches;
+    private final ProviderControls controls;
     private final Gate gate;
 
-    /** {@code configured}: in calls a second, by provider. */
-    public RateLimits(Map<String, Double> configured, ProviderControls switches, Gate gate) {
+    /** {@code configured}: calls per second, by provider. */
+    public RateLimits(Map<String, Double> configured, ProviderControls controls, Gate gate) {
         this.configured = Map.copyOf(configured);
-        this.switches = switches;
+        this.controls = controls;
         this.gate = gate;
     }
 
@@ -40,47 +42,47 @@ public final class RateLimits {
         return configured;
     }
 
-    /** The budget of each configured provider, in calls a second. */
-    Map<String, Double> now() {
-        Map<String, Double> now = new TreeMap<>();
+    /** The current rate limit of each configured provider, in calls per second. */
+    Map<String, Double> current() {
+        Map<String, Double> current = new TreeMap<>();
         configured.forEach((provider, rate) -> {
-            Double set = switches.of(provider).callsPerSecond();
-            now.put(provider, set == null ? rate : set);
+            Double set = controls.of(provider).callsPerSecond();
+            current.put(provider, set == null ? rate : set);
         });
-        return now;
+        return current;
     }
 
-    /** In calls a second; null where the provider is not configured and nobody ever set one. */
+    /** Returns calls per second; null if the provider is not configured and no operator set a value. */
     public @Nullable Double of(ProviderControl provider) {
         return provider.callsPerSecond() == null ? configured.get(provider.provider()) : provider.callsPerSecond();
     }
 
-    /** Has each gate hold what was set for it. To be repeated: a Temporal server that lost its data forgot it. */
-    public void hold() {
+    /** Applies the operators' values to all gates. Called periodically, because Temporal can lose its data. */
+    public void applyAll() {
         try {
-            configured.keySet().stream().map(switches::of).forEach(this::hold);
+            configured.keySet().stream().map(controls::of).forEach(this::apply);
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("the providers' budgets could not be read, the next round will: {}", e.getMessage());
+            LOG.warn("the providers' rate limits could not be read, will retry: {}", e.getMessage());
         }
     }
 
-    /** As {@link #hold()}, for one of them. While Temporal is away it stays as it is until the next round. */
-    public void hold(ProviderControl provider) {
+    /** Applies one provider's value. If Temporal is unavailable, the next {@link #applyAll()} retries. */
+    public void apply(ProviderControl provider) {
         Double rate = provider.callsPerSecond();
         if (rate == null) {
             return;
         }
         try {
-            if (!gate.hold(provider.provider(), rate, "set by an operator")) {
+            if (!gate.apply(provider.provider(), rate, "set by an operator")) {
                 LOG.warn(
-                        "this Temporal server holds no rates: {}'s budget of {} calls a second holds from the next"
+                        "this Temporal server has no rate limits: {}'s limit of {} calls a second applies from the next"
                                 + " start of each instance",
                         provider.provider(),
                         rate);
             }
         } catch (StatusRuntimeException e) {
             LOG.warn(
-                    "{}'s budget is not held yet, the next round will: {}",
+                    "{}'s rate limit could not be applied, will retry: {}",
                     provider.provider(),
                     e.getStatus().getCode());
         }

@@ -17,19 +17,20 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Everything under {@code refunds.*}. Immutable; {@link #faults} says all that is wrong at once.
+ * The settings under {@code refunds.*}. Immutable; {@link #faults} validates them.
  *
  * @param lease how long a claim holds a refund before another may take it over
  * @param sweepEvery how often the sweep looks for overdue refunds
  * @param sweepAfter how long a refund may be due before the sweep wakes its workflow
  * @param db the database
- * @param clients who may ask for refunds, over HTTP or through Temporal, by scope
- * @param signatureWindow how far a signature's time may be from ours, in both directions
- * @param allowUnsignedOrders whether orders through Temporal need no signature; only for a namespace that no stranger reaches
+ * @param clients the callers that may request refunds, over HTTP or through Temporal, by scope
+ * @param signatureWindow how far a signature's time may differ from ours, in either direction
+ * @param allowUnsignedOrders whether orders through Temporal need no signature; only for a namespace that all its users
+ *     can be trusted with
  * @param providers the providers by name
- * @param operators the people of the review desk; none: nobody gets in
- * @param review the rules of the review desk
- * @param events who is told of refunds
+ * @param operators the accounts of the operator API; if empty, no login is possible
+ * @param review the rules for reviews
+ * @param events the receiver of refund events
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
@@ -52,13 +53,13 @@ public record RefundsProperties(
     }
 
     /**
-     * Where the tables are.
+     * The database connection.
      *
-     * @param url JDBC address whose schema holds the tables; {@code REFUNDS_DB_URL}
-     * @param user the application's user, who cannot change what is append-only
-     * @param password its password
+     * @param url JDBC URL, including the schema; {@code REFUNDS_DB_URL}
+     * @param user the application user, which cannot change append-only tables
+     * @param password that user's password
      * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
-     * @param requestTimeout how soon an HTTP request that waits for the database is answered 503
+     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503
      */
     public record Db(
             @Nullable String url,
@@ -74,7 +75,7 @@ public record RefundsProperties(
             return url != null && url.matches("jdbc:mysql[a-z+:]*://[^/]*/[^?]+(\\?.*)?");
         }
 
-        /** The address for messages and logs: without user and settings, which may hold a password. */
+        /** The URL for messages and logs, without the user and parameters, which may contain a password. */
         String where() {
             return where(url);
         }
@@ -95,23 +96,24 @@ public record RefundsProperties(
     /**
      * One caller of the intake.
      *
-     * @param secrets what it signs its requests with, one, or two while it changes from one to the other; at least 32 bytes each
-     * @param requestsPerSecond how often it may call each instance; twice as many at once
-     * @param limits by currency, the minor units that it may refund in a day (UTC); none: no limit; any: no other currency
+     * @param secrets its signing secrets, at least 32 bytes each; two during a rotation
+     * @param requestsPerSecond its request limit on each instance; bursts may be twice as large
+     * @param limits the minor units that it may refund per day (UTC), by currency; if empty there is no limit,
+     *     otherwise unlisted currencies are refused
      */
     public record Client(
             @DefaultValue List<String> secrets,
             @DefaultValue("200") int requestsPerSecond,
             @DefaultValue Map<String, Long> limits) {
 
-        /** Currencies in upper case: the name of an environment variable is lower case by the time it is a key. */
+        /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Client {
             limits = limits.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
         }
 
-        /** Without the secrets: a record that is printed by accident must not leak them. */
+        /** Omits the secrets. */
         @Override
         public String toString() {
             return "Client[" + secrets.size() + " secrets, requestsPerSecond=" + requestsPerSecond + "]";
@@ -121,19 +123,21 @@ public record RefundsProperties(
     /**
      * One provider.
      *
-     * @param type which adapter: {@code ledger} or {@code stripe}; empty: the provider's name
+     * @param type the adapter, {@code ledger} or {@code stripe}; defaults to the provider's name
      * @param enabled whether this process calls it
-     * @param baseUrl where it answers; null: where its service is for everybody
+     * @param baseUrl its API address; null for the adapter's default
      * @param account the merchant account, mode and region that the payments were taken with
-     * @param client the name by which the provider knows us; for the ledger
-     * @param secret what we sign our requests with; at least 32 bytes; for the ledger
-     * @param apiKey what we show with our requests; for Stripe
-     * @param paymentIdPrefix what the ids of new payments must begin with, where one payment has ids of several kinds; for Stripe {@code pi_}
-     * @param webhookSecrets what its webhooks are signed with, one, or two while it changes; none: its webhooks are not taken
-     * @param connectTimeout to connect; null: the contract's
-     * @param readTimeout to hear the whole answer of one request; null: the contract's
-     * @param callsPerSecond the budget of sends and look-ups together; null: the contract's
-     * @param contract what an agreement changes in the provider's contract
+     * @param client our client name at the provider; ledger only
+     * @param secret signs our requests; at least 32 bytes; ledger only
+     * @param apiKey authenticates our requests; Stripe only
+     * @param paymentIdPrefix the required prefix of new payment ids, where a payment has several kinds of id; for
+     *     Stripe {@code pi_}
+     * @param webhookSecrets the secrets that sign its webhooks; two during a rotation; if empty, its webhooks are
+     *     refused
+     * @param connectTimeout the connect time-out; null for the contract's
+     * @param readTimeout the time-out for one complete reply; null for the contract's
+     * @param callsPerSecond the rate limit for sends and look-ups together; null for the contract's
+     * @param contract overrides for the provider's contract
      */
     public record Provider(
             @DefaultValue("") String type,
@@ -172,7 +176,7 @@ public record RefundsProperties(
                     contract);
         }
 
-        /** Refuses an id without the prefix with an {@link IllegalArgumentException}. */
+        /** Throws {@link IllegalArgumentException} if the id lacks the required prefix. */
         void requirePrefix(String providerPaymentId) {
             if (!providerPaymentId.startsWith(paymentIdPrefix)) {
                 throw new IllegalArgumentException(
@@ -180,17 +184,15 @@ public record RefundsProperties(
             }
         }
 
-        /** What is set, else what the contract says. */
         Duration connectTimeoutOr(ProviderContract usual) {
             return Objects.requireNonNullElse(connectTimeout, usual.wire().connect());
         }
 
-        /** What is set, else what the contract says. */
         Duration readTimeoutOr(ProviderContract usual) {
             return Objects.requireNonNullElse(readTimeout, usual.wire().read());
         }
 
-        /** Without the secret: a record that is printed by accident must not leak it. */
+        /** Omits the secrets. */
         @Override
         public String toString() {
             return "Provider[type=" + type + ", account=" + account + ", client=" + client + "]";
@@ -198,18 +200,18 @@ public record RefundsProperties(
     }
 
     /**
-     * One person of the review desk.
+     * One operator account.
      *
-     * @param name what is recorded with all that this person does
-     * @param password {@code {bcrypt}} and the hash, or {@code {noop}} and a machine-made secret of at least 32 characters
-     * @param roles {@code viewer} looks, {@code reviewer} proposes, {@code approver} approves what others propose
+     * @param name recorded with every action of this operator
+     * @param password {@code {bcrypt}} and the hash, or {@code {noop}} and a generated secret of at least 32 characters
+     * @param roles {@code viewer} reads, {@code reviewer} proposes, {@code approver} approves the proposals of others
      */
     public record Operator(
             @DefaultValue("") String name,
             @DefaultValue("") String password,
             @DefaultValue List<String> roles) {
 
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "Operator[name=" + name + ", roles=" + roles + "]";
@@ -217,32 +219,33 @@ public record RefundsProperties(
     }
 
     /**
-     * The rules of the review desk.
+     * The rules for reviews.
      *
-     * @param fourEyesAbove by currency, in minor units: above it a second person approves; a currency without one: always
-     * @param allowPlainHttp whether passwords are taken without TLS from other machines; for a network that encrypts by itself
+     * @param fourEyesAbove the amount in minor units above which a second operator must approve, by currency; an
+     *     unlisted currency always needs approval
+     * @param allowPlainHttp whether to accept passwords from other machines without TLS; only for an encrypted network
      */
     public record Review(
             @DefaultValue Map<String, Long> fourEyesAbove,
             @DefaultValue("false") boolean allowPlainHttp) {}
 
     /**
-     * Who is told of refunds.
+     * Outgoing refund events.
      *
-     * @param webhook where they are told
+     * @param webhook where they are delivered
      */
     public record Events(@DefaultValue Hook webhook) {}
 
     /**
-     * Where events are sent; neither is given: nowhere.
+     * The receiver of events. If both values are empty, no events are sent.
      *
      * @param url the receiver's address, http or https
-     * @param secret what the events are signed with, {@code whsec_} and base64
+     * @param secret signs the events; {@code whsec_} followed by base64
      */
     public record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
-        /** A variable of the environment that is set and empty says no more than one that is not set. */
+        /** An empty environment variable counts as not set. */
         boolean isSet() {
             return !url.isBlank() || !secret.isBlank();
         }
@@ -252,7 +255,7 @@ public record RefundsProperties(
             return isSet() ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.of(secret))) : Optional.empty();
         }
 
-        /** Without the secret, and without the address, which may hold one. */
+        /** Omits the secret and the URL, which may contain one. */
         @Override
         public String toString() {
             return isSet() ? "Hook[set]" : "Hook[not set]";

@@ -15,8 +15,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Gives HTTP requests database connections of their own, with short time limits. While nobody can write, workers and writing requests fill
- * their pools with waiting statements, and reads still find a connection. Thread-safe.
+ * Gives HTTP requests their own connection pools, with short time-outs. When writes are blocked, workers and write
+ * requests exhaust their pools, but reads still get a connection. Thread-safe.
  */
 public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor, AutoCloseable {
 
@@ -24,7 +24,7 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
     private final HikariDataSource reads;
     private final HikariDataSource writes;
 
-    /** Connects at once. {@code timeout}: {@code refunds.db.request-timeout}. */
+    /** Connects immediately. {@code timeout} is {@code refunds.db.request-timeout}. */
     public RequestPools(Transactions transactions, DatabaseLogin login, Duration timeout) {
         this.transactions = transactions;
         this.reads = Databases.forReadRequests(login, timeout);

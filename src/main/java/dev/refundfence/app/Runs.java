@@ -8,7 +8,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowNotFoundException;
 import org.springframework.stereotype.Component;
 
-/** Refunds' workflows, for operators. The fence makes whatever is done here safe. Thread-safe. */
+/** Lets operators replace a refund's workflow run. The fence makes this safe at any time. Thread-safe. */
 @Component
 public class Runs {
 
@@ -19,11 +19,11 @@ public class Runs {
     }
 
     /**
-     * Ends a run that holds its refund's name and makes no progress, and starts another.
+     * Terminates the refund's current run and starts a new one.
      *
-     * @param why stands in the old run's history
-     * @return whether there was one
-     * @throws io.temporal.client.WorkflowServiceException if Temporal does not answer
+     * @param why recorded in the old run's history
+     * @return whether there was a run to terminate
+     * @throws io.temporal.client.WorkflowServiceException if Temporal is unavailable
      */
     public boolean replace(RefundRequest refund, String why) {
         boolean ended = isTerminated(refund.key(), why);

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
 
-/** Reads the settings before anything starts. Spring's own binding would stop at the first value of a wrong type. */
+/** Binds and validates the settings before start-up. Spring's own binding would stop at the first type error. */
 final class SettingsCheck implements BindHandler {
 
     private static final int LAST_PORT = 65_535;
@@ -22,7 +22,7 @@ final class SettingsCheck implements BindHandler {
 
     private SettingsCheck() {}
 
-    /** Everything that is wrong, each with its key and the fix. Values are left out: one may be a misplaced secret. */
+    /** Returns all errors, each with its key and the fix. Values are omitted, because one may be a misplaced secret. */
     static List<String> faults(Binder settings) {
         SettingsCheck check = new SettingsCheck();
         RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
@@ -40,7 +40,7 @@ final class SettingsCheck implements BindHandler {
         return check.faults;
     }
 
-    /** Notes the fault; the setting keeps its default, so that the others can be checked. */
+    /** Records the error. The setting keeps its default, so that the others can still be checked. */
     @Override
     public @Nullable Object onFailure(
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {

@@ -24,10 +24,10 @@ final class SettingsRules {
 
     private static final Set<String> ROLES = Set.of("viewer", "reviewer", "approver");
 
-    // Two of them and a few words fit into a transition's actor.
+    // Short enough for two names to fit into a transition's actor column.
     private static final Pattern OPERATOR_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,50}");
 
-    // A hash hides how long its password is; a secret as it stands must be one that nobody can guess.
+    // The length of a hashed password cannot be checked. A plain secret must be too long to guess.
     private static final Pattern PASSWORD =
             Pattern.compile("\\{bcrypt}\\$2[aby]\\$(1[0-9]|2[0-9]|3[01])\\$[./A-Za-z0-9]{53}|\\{noop}\\S{32,}");
 
@@ -41,7 +41,7 @@ final class SettingsRules {
                 faults,
                 settings.lease().compareTo(CallLimits.LONGEST_LEASE) <= 0,
                 "refunds.lease must be at most " + CallLimits.LONGEST_LEASE.toSeconds()
-                        + "s: a reply that could not be stored within the lease is still handed on after it, for"
+                        + "s, to leave time for storing a reply after the lease has expired; for"
                         + " example 30s");
         require(
                 faults,
@@ -123,7 +123,7 @@ final class SettingsRules {
             if (!OPERATOR_NAME.matcher(operator.name()).matches()) {
                 faults.add(key + ".name must be 1 to 50 characters of A-Z a-z 0-9 . _ @ -");
             } else if (!names.add(operator.name().toLowerCase(Locale.ROOT))) {
-                faults.add(key + ".name stands there twice, and capitals make no other person");
+                faults.add(key + ".name is used twice; names are case-insensitive");
             }
             if (!PASSWORD.matcher(operator.password()).matches()) {
                 faults.add(key + ".password must be {bcrypt} with a hash of strength 10 or more (htpasswd -nbB -C 12),"
@@ -135,7 +135,7 @@ final class SettingsRules {
         }
     }
 
-    /** A fault more if the setting is not what it must be. */
+    /** Adds an error if parsing the setting throws. */
     private static void read(List<String> faults, String key, Runnable reading) {
         try {
             reading.run();
@@ -144,13 +144,13 @@ final class SettingsRules {
         }
     }
 
-    static void require(List<String> faults, boolean fine, String fault) {
-        if (!fine) {
+    static void require(List<String> faults, boolean isValid, String fault) {
+        if (!isValid) {
             faults.add(fault);
         }
     }
 
-    /** What is wrong with the settings of one provider. */
+    /** Validates the settings of one provider. */
     private static final class ProviderChecks {
 
         private final List<String> faults;
@@ -165,13 +165,13 @@ final class SettingsRules {
             this.lease = lease;
         }
 
-        /** Adds each fault, with its key and the fix. {@code key}: where the settings stand. */
+        /** {@code key} is the prefix of the provider's settings. */
         static void check(List<String> faults, String key, RefundsProperties.Provider provider, Duration lease) {
             if (!provider.enabled()) {
                 return;
             }
             Optional<Adapter> adapter = Adapter.of(provider.type());
-            require(faults, adapter.isPresent(), key + ".type must be " + Adapter.words());
+            require(faults, adapter.isPresent(), key + ".type must be " + Adapter.types());
             adapter.ifPresent(known -> new ProviderChecks(faults, key, provider, lease).check(known));
         }
 
@@ -198,14 +198,12 @@ final class SettingsRules {
         private void checkTimeouts(Duration connect, Duration read) {
             require(faults, connect.isPositive(), key + ".connect-timeout must be longer than zero, for example 3s");
             require(faults, read.isPositive(), key + ".read-timeout must be longer than zero, for example 3s");
-            // Three exchanges fit into a lease, so that a look-up of several requests still ends inside it.
+            // Three requests must fit into a lease, so that a look-up with several requests ends within it.
             require(
                     faults,
                     read.multipliedBy(3).compareTo(lease) < 0,
                     key + ".read-timeout must be shorter than a third of refunds.lease");
-            // Begin-call refuses a lease that does not cover a whole exchange: with these settings it would refuse
-            // every
-            // one.
+            // Begin-call refuses a call that the lease does not cover, so longer time-outs would block every call.
             require(
                     faults,
                     connect.plus(read).plus(ProviderContract.SLACK).compareTo(lease) < 0,
@@ -214,9 +212,7 @@ final class SettingsRules {
                             + ProviderContract.SLACK.toSeconds() + "s");
         }
 
-        // Begin-call refuses a lease that does not cover the whole look-up: with too many requests it would refuse
-        // every
-        // one.
+        // Begin-call refuses a look-up that the lease does not cover, so too many requests would block every look-up.
         private void checkContract(ProviderContract usual, Duration exchange) {
             try {
                 int requests = provider.contract().on(usual).lookup().maxRequests();
@@ -225,7 +221,7 @@ final class SettingsRules {
                         faults,
                         requests == 1 || lookUp.compareTo(lease) < 0,
                         key
-                                + ".contract.max-requests-per-lookup is more than fit into refunds.lease, at"
+                                + ".contract.max-requests-per-lookup is too high for refunds.lease, at"
                                 + " .connect-timeout and .read-timeout each");
             } catch (IllegalArgumentException impossible) {
                 faults.add(key + "." + impossible.getMessage());

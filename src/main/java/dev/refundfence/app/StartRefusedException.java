@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.context.properties.bind.BindException;
 
-/** Start-up was refused for reasons that a person can mend. Carries the exit status and what to say. */
+/** Start-up failed for a reason that an operator can fix. Carries the exit status and the message to print. */
 public class StartRefusedException extends RuntimeException implements ExitCodeGenerator {
 
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
         this.exitCode = exitCode;
     }
 
-    /** The configuration is wrong: all faults at once. */
+    /** Reports all configuration errors at once. */
     public static StartRefusedException wrongConfiguration(List<String> faults) {
         return new StartRefusedException(
                 WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", faults), null);
@@ -33,9 +33,9 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     }
 
     /**
-     * A service is not there, or not as it must be.
+     * Reports a service that is unavailable or misconfigured.
      *
-     * @param what names the service, where it was looked for, and what to do
+     * @param what names the service, its address and the fix
      */
     public static StartRefusedException serviceMissing(String what, @Nullable Throwable cause) {
         return new StartRefusedException(SERVICE_MISSING, what, cause);

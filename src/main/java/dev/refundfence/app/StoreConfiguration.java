@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The store, over one pool that was checked before anything uses it. */
+/** Creates the store's beans. The database is checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
 class StoreConfiguration {
 
@@ -59,12 +59,12 @@ class StoreConfiguration {
     }
 
     @Bean
-    RefundIntake acceptances(Transactions transactions, Providers providers, RefundsProperties properties) {
+    RefundIntake refundIntake(Transactions transactions, Providers providers, RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
             limits.put(scope, client.limits());
             if (client.limits().isEmpty()) {
-                // Also what a misspelt or empty setting comes to.
+                // Warn, because a misspelt or empty setting also ends up here.
                 LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
             }
         });
@@ -90,7 +90,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    Cancellations cancels(Transactions transactions) {
+    Cancellations cancellations(Transactions transactions) {
         return new Cancellations(transactions);
     }
 
@@ -105,7 +105,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    EvidenceInbox events(Transactions transactions) {
+    EvidenceInbox evidenceInbox(Transactions transactions) {
         return new EvidenceInbox(transactions);
     }
 
@@ -140,7 +140,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    ProviderControls switches(Transactions transactions) {
+    ProviderControls providerControls(Transactions transactions) {
         return new ProviderControls(transactions);
     }
 
@@ -150,7 +150,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    OverdueRefunds sweeps(Transactions transactions, Providers providers) {
+    OverdueRefunds overdueRefunds(Transactions transactions, Providers providers) {
         return new OverdueRefunds(transactions, accounts(providers));
     }
 

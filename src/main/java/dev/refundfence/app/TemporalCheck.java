@@ -25,12 +25,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** Whether the Temporal server answers, has the namespace, and knows our search attributes; adds those that it lacks. */
+/** Checks that Temporal is reachable and has the namespace, and adds any missing search attributes. */
 @Component
 class TemporalCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TemporalCheck.class);
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final WorkflowServiceStubs stubs;
     private final OperatorServiceStubs operator;
@@ -48,9 +48,9 @@ class TemporalCheck {
     }
 
     /**
-     * Ends the start with what to do if the server cannot be used.
+     * Refuses the start, naming the fix, if the server cannot be used.
      *
-     * @return whether it holds the rates of task queues; the one inside a JVM does not
+     * @return whether the server supports task queue rate limits; the embedded one does not
      */
     boolean refuseIfUnfit() {
         try {
@@ -89,10 +89,10 @@ class TemporalCheck {
         };
     }
 
-    /** Answers if the namespace can be reached within a few seconds, else throws what gRPC says. */
+    /** Throws the gRPC error unless the namespace is reachable within a few seconds. */
     void describeNamespace() {
         var unused = stubs.blockingStub()
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .describeNamespace(DescribeNamespaceRequest.newBuilder()
                         .setNamespace(namespace)
                         .build());
@@ -102,13 +102,13 @@ class TemporalCheck {
         return stubs.getOptions().getTarget();
     }
 
-    /** A Temporal that lost its data forgot our search attributes too, and refuses every run that names one. */
+    /** If Temporal loses its data, it also loses our search attributes and rejects every run that sets one. */
     @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
     void keepSearchAttributes() {
         try {
             addMissingSearchAttributes();
-        } catch (StatusRuntimeException away) {
-            LOG.debug("search attributes are looked at again in the next round: {}", away.getStatus());
+        } catch (StatusRuntimeException unavailable) {
+            LOG.debug("search attributes could not be checked, will retry: {}", unavailable.getStatus());
         }
     }
 
@@ -117,7 +117,7 @@ class TemporalCheck {
         if (!missing.isEmpty()) {
             LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
             var unused = operator.blockingStub()
-                    .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
                             .setNamespace(namespace)
                             .putAllSearchAttributes(missing)
@@ -125,7 +125,10 @@ class TemporalCheck {
         }
     }
 
-    /** Temporal Cloud and the default authorizer refuse OperatorService to workers. Answers as {@link #refuseIfUnfit} does. */
+    /**
+     * Temporal Cloud and the default authorizer deny OperatorService to workers. Returns the same as {@link
+     * #refuseIfUnfit}.
+     */
     private boolean checkBySearching(StatusRuntimeException refused) {
         String commands;
         try {
@@ -136,10 +139,10 @@ class TemporalCheck {
                     .collect(Collectors.joining());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                // Temporal's in-memory test server cannot search; whoever starts it adds our attributes.
+                // The embedded test server cannot search. The code that starts it adds our attributes.
                 LOG.warn(
-                        "Temporal at {} is the one inside a JVM: its search attributes are not checked, and it holds"
-                                + " no rates, so that each instance makes as many calls a second as a provider's budget"
+                        "Temporal at {} is embedded: its search attributes are not checked, and it has"
+                                + " no rate limits, so each instance makes as many calls a second as a provider's limit"
                                 + " allows",
                         address());
                 return false;
@@ -162,7 +165,7 @@ class TemporalCheck {
         String value = key.getValueType() == IndexedValueType.INDEXED_VALUE_TYPE_INT ? "-1" : "'none'";
         try {
             var unused = stubs.blockingStub()
-                    .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .countWorkflowExecutions(CountWorkflowExecutionsRequest.newBuilder()
                             .setNamespace(namespace)
                             .setQuery(key.getName() + " = " + value)
@@ -181,11 +184,11 @@ class TemporalCheck {
                 type.name().replace("INDEXED_VALUE_TYPE_", "").toLowerCase(Locale.ROOT));
     }
 
-    /** @throws StartRefusedException if one is there with another type */
+    /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
     Map<String, IndexedValueType> missing() {
         Map<String, IndexedValueType> missing = wanted();
         operator.blockingStub()
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
                         .setNamespace(namespace)
                         .build())

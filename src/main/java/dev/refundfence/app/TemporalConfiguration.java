@@ -32,18 +32,18 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.NestedExceptionUtils;
 
-/** What the Temporal starter needs from us: how our types cross, and one gate worker a provider. */
+/** Configures Temporal: the connection, the data converter, worker sizes, and one gate worker per provider. */
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // A gate claim is one short database transaction; a few pollers keep any sensible rate.
+    // A gate claim is one short transaction, so a few pollers sustain any realistic rate.
     private static final int GATE_POLLERS = 4;
-    // Few, so that a backlog waits in Temporal's order, and a stall saves up no burst.
+    // Kept small, so that a backlog stays in Temporal's order and a stall does not cause a burst.
     private static final int GATE_SLOTS = 8;
 
-    // More at once would only wait for each other's connections.
+    // More concurrent steps would only wait for connections.
     private static final int DATABASE_STEPS = 64;
-    // Runs that wait beyond this number are replayed when they wake.
+    // Waiting runs beyond this number are evicted, and replayed when they wake.
     private static final int CACHED_RUNS = 1_000;
 
     /** Reads the API key and TLS settings from Temporal's standard environment variables. */
@@ -67,9 +67,8 @@ class TemporalConfiguration {
         return RefundDataConverter.create();
     }
 
-    /** For all who change a refund beside its workflow. */
     @Bean(destroyMethod = "close")
-    WorkflowWaker waking(WorkflowClient client, RefundQueries refunds) {
+    WorkflowWaker workflowWaker(WorkflowClient client, RefundQueries refunds) {
         return new WorkflowWaker(
                 refund -> RefundStarts.startEagerly(client, refund),
                 refund -> RefundStarts.wake(client, refund),
@@ -77,8 +76,8 @@ class TemporalConfiguration {
     }
 
     @Bean
-    RateLimits budgets(
-            Providers providers, RefundsProperties properties, ProviderControls switches, GateQueues queues) {
+    RateLimits rateLimits(
+            Providers providers, RefundsProperties properties, ProviderControls controls, GateQueues queues) {
         Map<String, Double> rates = new TreeMap<>();
         for (String provider : providers.names()) {
             RefundsProperties.Provider settings = properties.providers().get(provider);
@@ -89,10 +88,10 @@ class TemporalConfiguration {
                             ? configured
                             : providers.get(provider).contract().wire().callsPerSecond());
         }
-        return new RateLimits(rates, switches, queues::hold);
+        return new RateLimits(rates, controls, queues::apply);
     }
 
-    /** After the gates, whose check has the better message for a server that is away; before anything polls or serves. */
+    /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */
     @Bean
     @DependsOn("gateWorkers")
     NamespaceOwner namespaceOwner(WorkflowClient client, ServerIdentity database) {
@@ -108,39 +107,43 @@ class TemporalConfiguration {
     }
 
     @Bean
-    GateWorkers gateWorkers(WorkflowClient client, RateLimits budgets, RateLimitedClaims lanes, TemporalCheck check) {
-        boolean serverHoldsRates = check.refuseIfUnfit();
+    GateWorkers gateWorkers(
+            WorkflowClient client, RateLimits rateLimits, RateLimitedClaims rateLimitedClaims, TemporalCheck check) {
+        boolean serverLimitsRates = check.refuseIfUnfit();
         WorkerFactory factory = WorkerFactory.newInstance(client);
-        budgets.now().forEach((provider, rate) -> {
-            Worker gate = factory.newWorker(TaskQueues.gate(provider), gateOptions(rate, serverHoldsRates));
-            gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(lanes, provider));
+        rateLimits.current().forEach((provider, rate) -> {
+            Worker gate = factory.newWorker(TaskQueues.gate(provider), gateOptions(rate, serverLimitsRates));
+            gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(rateLimitedClaims, provider));
         });
-        return new GateWorkers(factory, lanes);
+        return new GateWorkers(factory, rateLimitedClaims);
     }
 
-    /** One a provider, in a factory of their own, so that they can be stopped before the others. */
-    record GateWorkers(WorkerFactory factory, RateLimitedClaims lanes) {}
+    /** One worker per provider. They have their own factory, so that they can be stopped before the other workers. */
+    record GateWorkers(WorkerFactory factory, RateLimitedClaims rateLimitedClaims) {}
 
-    private static WorkerOptions gateOptions(double callsPerSecond, boolean serverHoldsRates) {
+    private static WorkerOptions gateOptions(double callsPerSecond, boolean serverLimitsRates) {
         WorkerOptions.Builder options = WorkerOptions.newBuilder()
-                // Held by the server for the whole queue, across all workers.
+                // The server enforces this for the whole queue, across all workers.
                 .setMaxTaskQueueActivitiesPerSecond(callsPerSecond)
                 .setMaxConcurrentActivityExecutionSize(GATE_SLOTS)
                 .setMaxConcurrentActivityTaskPollers(GATE_POLLERS);
-        return serverHoldsRates
+        return serverLimitsRates
                 ? options.build()
                 : options.setMaxWorkerActivitiesPerSecond(callsPerSecond).build();
     }
 
-    /** A call keeps its workflow task open. Each provider adds the slots that its calls can fill, so that a silent one takes no other's. */
+    /**
+     * The number of workflow task slots. A call occupies one, so each provider adds as many as its calls can fill. An
+     * unresponsive provider then cannot starve the others.
+     */
     record Slots(int count) {}
 
     @Bean
-    Slots slots(Providers providers, RateLimits budgets) {
+    Slots slots(Providers providers, RateLimits rateLimits) {
         return new Slots(DATABASE_STEPS
-                + budgets.now().entrySet().stream()
-                        .mapToInt(budget ->
-                                inFlight(providers.get(budget.getKey()).contract(), budget.getValue()))
+                + rateLimits.current().entrySet().stream()
+                        .mapToInt(
+                                limit -> inFlight(providers.get(limit.getKey()).contract(), limit.getValue()))
                         .sum());
     }
 
@@ -152,18 +155,18 @@ class TemporalConfiguration {
 
                 // The default of one second fails healthy tasks on a cold or busy machine.
                 .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
-                // Not for the steps: a database round trip costs a virtual thread more.
+                // Workflow tasks only: a database round trip costs more on a virtual thread.
                 .setUsingVirtualThreadsOnWorkflowWorker(true);
     }
 
-    // A run is cached during its call, and evicting it then would block whoever needs its place.
+    // A run stays cached during its call. Evicting it then would block the task that needs its place.
     @Bean
     TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(Slots slots) {
         return options ->
                 options.setUsingVirtualWorkflowThreads(true).setWorkflowCacheSize(slots.count() + CACHED_RUNS);
     }
 
-    /** How many calls are under way when none is answered before its time is over; the server lets a second's worth through at once. */
+    /** The number of calls in flight if every call times out, plus the one-second burst that the server allows. */
     static int inFlight(ProviderContract contract, double callsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(callsPerSecond * (longest.toMillis() / 1000.0 + 1));

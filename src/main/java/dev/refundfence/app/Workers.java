@@ -13,32 +13,34 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the workers last and stops them first. On stop both lanes close, so that no refund is claimed any more; those that are claimed are
- * carried to their end, for nobody else may touch them before their lease is over; and a call in flight ends before the connection pool
- * closes: its reply is evidence that must be stored.
+ * Starts the workers last and stops them first.
+ *
+ * <p>On stop, the fast lane and the gates close, so no new claims are made. Claimed refunds are finished, because no
+ * other worker may take them before their lease expires. Calls in flight end before the connection pool closes, because
+ * their replies must be stored as evidence.
  */
 class Workers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
-    // Longer than a provider's connect and read time-outs together with the storing of the reply.
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
+    // Longer than a provider's connect and read time-outs plus the time to store the reply.
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
-    // A refund's whole way takes less when nothing is wrong; what takes longer is left to the lease.
-    private static final Duration LONGEST_WAY = Duration.ofSeconds(8);
+    // A healthy refund finishes sooner. Slower claims are left to expire with their lease.
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(8);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final WorkerFactory factory;
     private final WorkerFactory gates;
-    private final RateLimitedClaims lanes;
+    private final RateLimitedClaims rateLimitedClaims;
     private final Claims claims;
     private final ProviderCall calls;
 
     Workers(WorkerFactory factory, TemporalConfiguration.GateWorkers gates, Claims claims, ProviderCall calls) {
         this.factory = factory;
         this.gates = gates.factory();
-        this.lanes = gates.lanes();
+        this.rateLimitedClaims = gates.rateLimitedClaims();
         this.claims = claims;
         this.calls = calls;
     }
@@ -53,15 +55,15 @@ class Workers implements SmartLifecycle {
     @Override
     public void stop() {
         long started = System.nanoTime();
-        lanes.closeFastLane();
-        // To its end, and not only asked to pause: a claim that came in after the last look would be left behind.
+        rateLimitedClaims.closeFastLane();
+        // Wait for termination: a claim made after the last check below would be left behind.
         gates.shutdown();
-        gates.awaitTermination(LONGEST_WAY.toNanos(), TimeUnit.NANOSECONDS);
+        gates.awaitTermination(DRAIN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         int left = awaitEndOfClaims(started);
         factory.shutdown();
-        factory.awaitTermination(LONGEST_STOP.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
-        while (calls.unstoredResults() > 0 && System.nanoTime() - started < LONGEST_STOP.toNanos()) {
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        factory.awaitTermination(STOP_TIMEOUT.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
+        while (calls.unstoredResults() > 0 && System.nanoTime() - started < STOP_TIMEOUT.toNanos()) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         if (calls.unstoredResults() > 0) {
             LOG.warn(
@@ -72,20 +74,20 @@ class Workers implements SmartLifecycle {
         } else {
             LOG.warn(
                     "a call was still in flight after {} s; its reply may be lost and will be looked up",
-                    LONGEST_STOP.toSeconds());
+                    STOP_TIMEOUT.toSeconds());
         }
     }
 
     private int awaitEndOfClaims(long started) {
         try {
             int left = claims.held();
-            while (left > 0 && System.nanoTime() - started < LONGEST_WAY.toNanos()) {
-                LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            while (left > 0 && System.nanoTime() - started < DRAIN_TIMEOUT.toNanos()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
                 left = claims.held();
             }
             return left;
         } catch (DatabaseFailedException e) {
-            LOG.warn("which claims are open is not known: {}", e.getMessage());
+            LOG.warn("open claims could not be counted: {}", e.getMessage());
             return 0;
         }
     }

@@ -12,62 +12,62 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wakes refunds behind an answer: what is stored is stored, and nobody who called must wait for Temporal. What cannot be woken now, because
- * Temporal is away or too many come at once, the sweep wakes. Thread-safe.
+ * Starts and signals workflows in the background, so that HTTP responses do not wait for Temporal. If Temporal is
+ * unavailable or the queue is full, the sweep wakes the refund later. Thread-safe.
  */
 public final class WorkflowWaker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkflowWaker.class);
 
     private static final int THREADS = 4;
-    // A file of thousands of refunds is accepted faster than Temporal starts their workflows. Some megabytes, because
-    // only names wait: labels of 64 KiB each would fill the memory while Temporal is away.
-    private static final int WAITING = 20_000;
+    // A large file is accepted faster than Temporal starts its workflows. The queue takes only a few megabytes, because
+    // start() drops the metadata, which can be 64 KiB per refund.
+    private static final int QUEUE_SIZE = 20_000;
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final Consumer<RefundRequest> start;
-    private final Consumer<RefundRequest> tell;
+    private final Consumer<RefundRequest> signal;
     private final RefundQueries refunds;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
             THREADS,
             IDLE.toSeconds(),
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING),
+            new ArrayBlockingQueue<>(QUEUE_SIZE),
             Thread.ofPlatform().daemon().name("waking-", 0).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** {@code start}: starts a new refund's workflow. {@code tell}: wakes any refund's. */
-    public WorkflowWaker(Consumer<RefundRequest> start, Consumer<RefundRequest> tell, RefundQueries refunds) {
+    /** {@code start} starts the workflow of a new refund; {@code signal} wakes the workflow of any refund. */
+    public WorkflowWaker(Consumer<RefundRequest> start, Consumer<RefundRequest> signal, RefundQueries refunds) {
         this.start = start;
-        this.tell = tell;
+        this.signal = signal;
         this.refunds = refunds;
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** For a refund that was just stored. Returns at once. */
+    /** Starts the workflow of a refund that was just stored. Returns immediately. */
     public void start(RefundRequest request) {
         RefundRequest bare =
                 new RefundRequest(request.key(), request.paymentId(), request.amount(), RefundRequest.Extras.NONE);
-        later(() -> start.accept(bare));
+        inBackground(() -> start.accept(bare));
     }
 
-    /** Returns at once; the refund, which must be stored, is read behind the answer too. */
+    /** Wakes the workflow of a stored refund. Returns immediately; the row is also read in the background. */
     public void wake(RefundKey key) {
-        later(() -> tell.accept(refunds.request(key)));
+        inBackground(() -> signal.accept(refunds.request(key)));
     }
 
-    /** As {@link #wake(RefundKey)}, by its row's number. */
+    /** Like {@link #wake(RefundKey)}, by job id. */
     public void wake(long jobId) {
-        later(() -> tell.accept(refunds.request(jobId)));
+        inBackground(() -> signal.accept(refunds.request(jobId)));
     }
 
-    private void later(Runnable call) {
+    private void inBackground(Runnable task) {
         threads.execute(() -> {
             try {
-                call.run();
+                task.run();
             } catch (RuntimeException e) {
-                LOG.warn("A refund could not be woken, the sweep will: {}", e.getMessage());
+                LOG.warn("A refund could not be woken, the sweep will retry: {}", e.getMessage());
             }
         });
     }

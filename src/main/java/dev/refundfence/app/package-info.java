@@ -1,4 +1,4 @@
-/** The application: wires store, providers, workers and the sweep. Features live in sub-packages that never depend on each other. */
+/** Starts the application and wires the store, the providers and the Temporal workers. */
 @NullMarked
 package dev.refundfence.app;
 

@@ -25,23 +25,23 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A command about many reviews. */
+/** Base of the commands that act on many reviews: {@code resolve-all} and {@code approve-all}. */
 abstract class BulkCommand implements Callable<Integer> {
 
-    // So many fit into one request, and are answered well within its time limit.
+    // This many fit into one request and finish well within its time-out.
     private static final int BATCH = 100;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Mixin
     ReviewSelection selection = new ReviewSelection();
 
-    @Option(names = "--json", description = "The desk's own answers as one list, for machines.")
+    @Option(names = "--json", description = "Print the results as one JSON list.")
     boolean json;
 
-    /** The {@code items} of all answers. */
+    /** Returns the {@code items} of all responses. */
     static <T> ArrayNode inBatches(List<T> all, Function<List<T>, JsonNode> request) {
         ArrayNode items = JsonMapper.shared().createArrayNode();
         for (int from = 0; from < all.size(); from += BATCH) {
@@ -52,7 +52,7 @@ abstract class BulkCommand implements Callable<Integer> {
         return items;
     }
 
-    /** Prints what became of each refund, and returns the exit status. */
+    /** Prints the result for each refund and returns the exit status. */
     int report(ArrayNode results) {
         Map<String, Long> counts = results.valueStream()
                 .collect(Collectors.groupingBy(
@@ -80,23 +80,19 @@ abstract class BulkCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
-    /** Proposes one resolution for many reviews. */
     @Command(
             name = "resolve-all",
             mixinStandardHelpOptions = true,
-            description = "Proposes one resolution for all reviews of a reason, or for those with the given keys.")
+            description = "Proposes one resolution for all reviews with a given reason or the given keys.")
     static final class ResolveAll extends BulkCommand {
 
         @Option(names = "--resolution", required = true, description = "As for resolve, except confirm_succeeded.")
         String resolution = "";
 
-        @Option(
-                names = "--evidence",
-                required = true,
-                description = "Where the proof is: a ticket, a statement's line.")
+        @Option(names = "--evidence", required = true, description = "A reference to the proof, such as a ticket.")
         String evidence = "";
 
-        @Option(names = "--reason", required = true, description = "Words for people.")
+        @Option(names = "--reason", required = true, description = "The reason for the decision.")
         String reason = "";
 
         @Override
@@ -108,8 +104,8 @@ abstract class BulkCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("confirm_succeeded needs each refund's id at the provider:"
                         + " propose each with review resolve; approve-all approves them together");
             }
-            OperatorClient desk = OperatorClient.ofEnvironment();
-            List<ObjectNode> refunds = selection.find(desk).stream()
+            OperatorClient api = OperatorClient.ofEnvironment();
+            List<ObjectNode> refunds = selection.find(api).stream()
                     .map(review -> ((ObjectNode) review).retain("scope", "operation_key", "attempt"))
                     .toList();
             if (refunds.isEmpty()) {
@@ -117,7 +113,7 @@ abstract class BulkCommand implements Callable<Integer> {
             }
             return report(inBatches(
                     refunds,
-                    batch -> desk.post(
+                    batch -> api.post(
                             "/reviews/resolutions",
                             Map.of(
                                     "resolution",
@@ -131,13 +127,13 @@ abstract class BulkCommand implements Callable<Integer> {
         }
     }
 
-    /** Approves many proposals: by their ids and their total, so that nothing is approved that was not shown. */
+    /** Approves proposals by their ids and total, so that only what was shown can be approved. */
     @Command(
             name = "approve-all",
             mixinStandardHelpOptions = true,
             description = {
-                "Approves many proposals of other people.",
-                "Without --proposals and --effect it shows those that wait, and the command that approves exactly these."
+                "Approves many proposals made by other operators.",
+                "Without --proposals and --effect, shows the open proposals and the command that approves exactly those."
             })
     static final class ApproveAll extends BulkCommand {
 
@@ -153,7 +149,7 @@ abstract class BulkCommand implements Callable<Integer> {
                     required = true,
                     split = ",",
                     paramLabel = "ID",
-                    description = "The proposals that you looked at.")
+                    description = "The proposals that you reviewed.")
             List<Long> ids = new ArrayList<>();
 
             @Option(names = "--effect", required = true, description = "Their total, as shown: 'send 750.00 EUR'.")
@@ -162,17 +158,16 @@ abstract class BulkCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            OperatorClient desk = OperatorClient.ofEnvironment();
+            OperatorClient api = OperatorClient.ofEnvironment();
             if (shown == null) {
-                showWaiting(desk);
+                showWaiting(api);
                 throw new IllegalArgumentException(
                         "nothing was approved: name what you approve with --proposals and --effect");
             }
             if (!selection.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "--proposals alone says what is approved; leave out keys and filters");
+                throw new IllegalArgumentException("--proposals cannot be combined with keys or filters");
             }
-            ArrayNode proposals = fetch(desk, shown.ids.stream().distinct().toList());
+            ArrayNode proposals = fetch(api, shown.ids.stream().distinct().toList());
             if (!total(proposals).equals(shown.effect)) {
                 throw new RefusedException("review_changed: nothing was approved; the effect of these proposals is '"
                         + total(proposals) + "'");
@@ -181,11 +176,11 @@ abstract class BulkCommand implements Callable<Integer> {
                     .valueStream()
                     .map(proposal -> ((ObjectNode) proposal).retain("id", "effect"))
                     .toList();
-            return report(inBatches(approvals, batch -> desk.post("/resolutions/approve", Map.of("proposals", batch))));
+            return report(inBatches(approvals, batch -> api.post("/resolutions/approve", Map.of("proposals", batch))));
         }
 
-        private void showWaiting(OperatorClient desk) {
-            List<Long> ids = selection.find(desk).stream()
+        private void showWaiting(OperatorClient api) {
+            List<Long> ids = selection.find(api).stream()
                     .filter(review -> review.hasNonNull("awaiting_approval"))
                     .map(review -> review.path("awaiting_approval").asLong())
                     .sorted()
@@ -193,7 +188,7 @@ abstract class BulkCommand implements Callable<Integer> {
             if (ids.isEmpty()) {
                 throw new RefusedException("not_found: none of these reviews waits for approval");
             }
-            ArrayNode proposals = fetch(desk, ids);
+            ArrayNode proposals = fetch(api, ids);
             if (json) {
                 out().println(proposals
                         .objectNode()
@@ -209,7 +204,7 @@ abstract class BulkCommand implements Callable<Integer> {
             out().flush();
         }
 
-        /** Each decision's words once and in full, above its refunds, so that a different one among fifty stands out. */
+        /** Prints each decision once, above its refunds, so that one that differs from the rest stands out. */
         private void printByDecision(ArrayNode proposals) {
             Map<JsonNode, ArrayNode> groups = new LinkedHashMap<>();
             for (JsonNode proposal : proposals) {
@@ -241,8 +236,8 @@ abstract class BulkCommand implements Callable<Integer> {
                     .collect(Collectors.joining(", "));
         }
 
-        private static ArrayNode fetch(OperatorClient desk, List<Long> ids) {
-            return inBatches(ids, batch -> desk.get("/resolutions?ids=" + joined(batch)));
+        private static ArrayNode fetch(OperatorClient api, List<Long> ids) {
+            return inBatches(ids, batch -> api.get("/resolutions?ids=" + joined(batch)));
         }
 
         private static String joined(List<Long> ids) {

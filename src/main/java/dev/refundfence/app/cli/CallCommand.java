@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** One signed request, like curl. */
+/** Sends one signed request, like curl. */
 @Command(
         name = "call",
         mixinStandardHelpOptions = true,
-        description = "Sends one signed request and prints the answer's body. Exit status 1 from status 400 on.",
+        description = "Sends one signed request and prints the response body. Exits with 1 for status 400 or above.",
         footer = {
             "",
             "./refunds call GET /v1/payments/pay-1001",
@@ -29,15 +29,15 @@ final class CallCommand implements Callable<Integer> {
     private static final int FIRST_FAULT = 400;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "METHOD", description = "GET, POST, PUT, …")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String method;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "From the first slash on, with the query.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @Parameters(index = "1", paramLabel = "PATH", description = "Starts with a slash; may include a query.")
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String path;
 
     @Parameters(
@@ -47,7 +47,7 @@ final class CallCommand implements Callable<Integer> {
             description = "JSON; @FILE reads it from a file, - from standard input.")
     private @Nullable String body;
 
-    @Option(names = "--key", description = "The header Idempotency-Key.")
+    @Option(names = "--key", description = "The Idempotency-Key header.")
     private @Nullable String key;
 
     @Option(names = "-i", description = "Print the status and the headers too.")

@@ -3,16 +3,17 @@ package dev.refundfence.app.cli;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
-/** Rows of JSON as a table for people. */
+/** Prints JSON as text tables. */
 final class Cells {
 
     private static final int WIDEST = 60;
 
     private Cells() {}
 
-    /** An object, a line a field; what is null is left out. */
+    /** Prints an object with one field per line, omitting nulls. */
     static void fields(PrintWriter out, JsonNode object) {
         object.properties().stream()
                 .filter(field -> !field.getValue().isNull())
@@ -20,7 +21,7 @@ final class Cells {
         out.flush();
     }
 
-    /** A table with a title; nothing where there are no rows. */
+    /** Prints a table with a title, or nothing if there are no rows. */
     static void section(PrintWriter out, String title, JsonNode rows, List<String> columns) {
         if (!rows.isEmpty()) {
             out.println();
@@ -29,11 +30,11 @@ final class Cells {
         }
     }
 
-    /** A column a name; the names are those of the JSON. */
+    /** Prints a table. {@code columns} are JSON field names. */
     static void print(PrintWriter out, JsonNode rows, List<String> columns) {
         List<List<String>> lines = new ArrayList<>();
         lines.add(columns.stream()
-                .map(name -> name.toUpperCase(java.util.Locale.ROOT).replace('_', ' '))
+                .map(name -> name.toUpperCase(Locale.ROOT).replace('_', ' '))
                 .toList());
         rows.forEach(row ->
                 lines.add(columns.stream().map(name -> text(row.path(name))).toList()));
@@ -65,7 +66,7 @@ final class Cells {
         return value.asString(value.toString());
     }
 
-    /** What providers and people wrote must not steer a terminal. */
+    /** Replaces control characters, so that text from providers and users cannot control the terminal. */
     static String clean(String text) {
         return text.codePoints()
                 .map(point ->

@@ -14,33 +14,33 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Events that did not arrive at their receiver. */
+/** Lists and redrives undelivered events. */
 @Command(
         name = "events",
         mixinStandardHelpOptions = true,
-        description = "Lists events that did not arrive at their receiver, or sends dead ones once more.",
-        footer = "Dead is what no try of three days delivered; see docs/events.md.")
+        description = "Lists undelivered events, or sends dead ones again.",
+        footer = "An event is dead after three days of failed deliveries; see docs/events.md.")
 final class Events implements Callable<Integer> {
 
-    // What the desk takes at once.
+    // The API's largest page.
     private static final int PAGE = 500;
     private static final String ALL = "all";
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(
             names = "--state",
             defaultValue = "dead",
-            description = "dead, or waiting: still tried, or behind an earlier one of its refund. Default: dead.")
-    @SuppressWarnings("NullAway.Init") // As above.
+            description = "dead (default), or waiting: still retried, or queued behind an earlier event.")
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String state;
 
-    @Option(names = "--cursor", description = "Continue after that place.")
+    @Option(names = "--cursor", description = "Continue after this cursor.")
     private @Nullable String cursor;
 
-    @Option(names = "--json", description = "The desk's own answer, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @ArgGroup(exclusive = false)
@@ -53,32 +53,32 @@ final class Events implements Callable<Integer> {
                 required = true,
                 split = ",",
                 paramLabel = "ID",
-                description = "Sends these dead events once more; all: every dead one.")
-        @SuppressWarnings("NullAway.Init") // As above.
+                description = "Send these dead events again; 'all' selects every dead event.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         List<String> ids;
 
-        @Option(names = "--reason", required = true, description = "Why, in words for people.")
-        @SuppressWarnings("NullAway.Init") // As above.
+        @Option(names = "--reason", required = true, description = "The reason, for the record.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String reason;
     }
 
     @Override
     public Integer call() {
-        OperatorClient desk = OperatorClient.ofEnvironment();
+        OperatorClient api = OperatorClient.ofEnvironment();
         if (redrive == null) {
-            list(desk);
+            list(api);
         } else if (redrive.ids.contains(ALL)) {
-            redriveAll(desk, redrive.reason);
+            redriveAll(api, redrive.reason);
         } else {
-            redrive(desk, redrive.ids, redrive.reason);
+            redrive(api, redrive.ids, redrive.reason);
         }
         spec.commandLine().getOut().flush();
         return ExitStatus.DONE;
     }
 
-    private void list(OperatorClient desk) {
+    private void list(OperatorClient api) {
         JsonNode page =
-                desk.get("/events?limit=" + PAGE + Call.parameter("state", state) + Call.parameter("cursor", cursor));
+                api.get("/events?limit=" + PAGE + Call.parameter("state", state) + Call.parameter("cursor", cursor));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(page);
@@ -93,21 +93,21 @@ final class Events implements Callable<Integer> {
         }
     }
 
-    /** A page and a line at a time, until none is dead or none of a page was any more. */
-    private void redriveAll(OperatorClient desk, String reason) {
+    /** Redrives page by page, until no dead event is left or a page changes nothing. */
+    private void redriveAll(OperatorClient api, String reason) {
         boolean more = true;
         while (more) {
             List<String> dead = new ArrayList<>();
-            desk.get("/events?state=dead&limit=" + PAGE)
+            api.get("/events?state=dead&limit=" + PAGE)
                     .path("items")
                     .forEach(event -> dead.add(event.path("event_id").asString("")));
-            more = !dead.isEmpty() && redrive(desk, dead, reason) > 0;
+            more = !dead.isEmpty() && redrive(api, dead, reason) > 0;
         }
     }
 
-    /** Answers how many were dead. */
-    private long redrive(OperatorClient desk, List<String> ids, String reason) {
-        JsonNode answer = desk.post("/events/redrive", Map.of("event_ids", ids, "reason", reason));
+    /** Returns the number of events redriven. */
+    private long redrive(OperatorClient api, List<String> ids, String reason) {
+        JsonNode answer = api.post("/events/redrive", Map.of("event_ids", ids, "reason", reason));
         long redriven = answer.path("redriven").asLong();
         long others = answer.path("passed_over").asLong();
         spec.commandLine()

@@ -1,17 +1,17 @@
 package dev.refundfence.app.cli;
 
-/** What a command's exit status says; the same for every command. */
+/** The exit statuses of all commands. */
 public final class ExitStatus {
-    /** The work is done. */
+    /** The command succeeded. */
     public static final int DONE = 0;
 
-    /** The work found something wrong. */
+    /** The command was refused or found an error. */
     public static final int WRONG = 1;
 
-    /** The command line cannot be understood. */
+    /** The command line or its input is invalid. */
     public static final int USAGE = 2;
 
-    /** A service that the work needs is not there. */
+    /** A required service is unavailable. */
     public static final int SERVICE_MISSING = 3;
 
     private ExitStatus() {}

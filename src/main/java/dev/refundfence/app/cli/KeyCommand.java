@@ -12,29 +12,29 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** A command of an order service about one refund of its own. */
+/** Base of a caller's commands for one refund: {@code get}, {@code history} and {@code cancel}. */
 abstract class KeyCommand implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String key;
 
-    @Option(names = "--json", description = "The application's own answer, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** What to ask; {@code refund} is the refund's path. */
-    abstract Call question(String refund);
+    /** Builds the request. {@code refund} is the refund's URL path. */
+    abstract Call request(String refund);
 
-    /** The answer for people. */
-    abstract void show(PrintWriter out, JsonNode answer);
+    /** Prints the response as text. */
+    abstract void show(PrintWriter out, JsonNode response);
 
     @Override
     public Integer call() {
-        Reply reply = ClientLogin.connect().ask(question("/v1/refunds/" + Call.part(key)));
+        Reply reply = ClientLogin.connect().ask(request("/v1/refunds/" + Call.part(key)));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(reply.body());
@@ -45,49 +45,47 @@ abstract class KeyCommand implements Callable<Integer> {
         return ExitStatus.DONE;
     }
 
-    /** Where one refund stands. */
-    @Command(name = "get", mixinStandardHelpOptions = true, description = "Shows where a refund stands.")
+    @Command(name = "get", mixinStandardHelpOptions = true, description = "Shows the state of a refund.")
     static final class Get extends KeyCommand {
 
         @Override
-        Call question(String refund) {
+        Call request(String refund) {
             return Call.get(refund);
         }
 
         @Override
-        void show(PrintWriter out, JsonNode answer) {
-            Cells.fields(out, answer);
+        void show(PrintWriter out, JsonNode response) {
+            Cells.fields(out, response);
         }
     }
 
-    /** All that happened to one refund. */
     @Command(
             name = "history",
             mixinStandardHelpOptions = true,
-            description = "Shows who moved a refund, when its provider was asked, and what was heard.")
+            description = "Shows a refund's state changes, provider calls and evidence.")
     static final class History extends KeyCommand {
 
         @Override
-        Call question(String refund) {
+        Call request(String refund) {
             return Call.get(refund + "/history");
         }
 
         @Override
-        void show(PrintWriter out, JsonNode answer) {
+        void show(PrintWriter out, JsonNode response) {
             Cells.section(
                     out,
                     "Changes",
-                    answer.path("transitions"),
+                    response.path("transitions"),
                     List.of("at", "from_state", "to_state", "attempt", "cause"));
             Cells.section(
                     out,
                     "Calls",
-                    answer.path("attempts"),
+                    response.path("attempts"),
                     List.of("attempt", "kind", "claimed_at", "called_at", "heard", "ended_as"));
             Cells.section(
                     out,
                     "Evidence",
-                    answer.path("observations"),
+                    response.path("observations"),
                     List.of(
                             "heard_at",
                             "kind",
@@ -99,21 +97,20 @@ abstract class KeyCommand implements Callable<Integer> {
         }
     }
 
-    /** Takes a refund back before it was ever sent. */
     @Command(
             name = "cancel",
             mixinStandardHelpOptions = true,
-            description = "Cancels a refund that was never sent to its provider; any other stays as it is.")
+            description = "Cancels a refund that was never sent to its provider.")
     static final class Cancel extends KeyCommand {
 
         @Override
-        Call question(String refund) {
+        Call request(String refund) {
             return new Call("POST", refund + "/cancel", null, "");
         }
 
         @Override
-        void show(PrintWriter out, JsonNode answer) {
-            Cells.fields(out, answer);
+        void show(PrintWriter out, JsonNode response) {
+            Cells.fields(out, response);
         }
     }
 }

@@ -15,15 +15,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** An order service's own refunds. */
+/** Lists a caller's own refunds. */
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
         description = "Lists your refunds.",
-        footer = "With --json each page that the application answers is a line of its own.")
+        footer = "With --json, each page is printed as one line.")
 final class ListCommand implements Callable<Integer> {
 
-    // The longest page that the application gives.
+    // The API's largest page.
     private static final int PAGE = 500;
 
     private static final List<String> COLUMNS = List.of(
@@ -37,33 +37,30 @@ final class ListCommand implements Callable<Integer> {
             "updated_at");
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Option(
             names = "--state",
-            description = "Only those: ready, running, succeeded, failed, manual_review, returned or cancelled.")
+            description = "Filter by state: ready, running, succeeded, failed, manual_review, returned or cancelled.")
     private @Nullable String state;
 
-    @Option(names = "--payment", paramLabel = "ID", description = "Only those of this payment.")
+    @Option(names = "--payment", paramLabel = "ID", description = "Filter by payment.")
     private @Nullable String payment;
 
-    @Option(names = "--provider", description = "Only those of this provider.")
+    @Option(names = "--provider", description = "Filter by provider.")
     private @Nullable String provider;
 
-    @Option(
-            names = "--provider-refund-id",
-            paramLabel = "ID",
-            description = "Only the one with this id at its provider.")
+    @Option(names = "--provider-refund-id", paramLabel = "ID", description = "Filter by the provider's refund id.")
     private @Nullable String providerRefundId;
 
-    @Option(names = "--bank-reference", paramLabel = "ARN", description = "Only those with this reference of the bank.")
+    @Option(names = "--bank-reference", paramLabel = "ARN", description = "Filter by bank reference.")
     private @Nullable String bankReference;
 
-    @Option(names = "--limit", defaultValue = "50", description = "At most so many (${DEFAULT-VALUE}).")
+    @Option(names = "--limit", defaultValue = "50", description = "Maximum number of refunds (${DEFAULT-VALUE}).")
     private int limit;
 
-    @Option(names = "--json", description = "The application's own answers, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override

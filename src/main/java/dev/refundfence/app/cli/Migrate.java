@@ -4,16 +4,15 @@ import dev.refundfence.app.DatabaseStart;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** A process of its own, so that the one that serves never has the password that can change or drop the records. */
+/** Runs as a separate process, so that the serving process never has the password that can alter or drop tables. */
 @Command(
         name = "migrate",
         mixinStandardHelpOptions = true,
-        description =
-                "Makes or updates the tables and grants the application's user its rights. May be run again at any time.",
+        description = "Creates or updates the tables and grants the application user its rights. Safe to repeat.",
         footer = {
             "Needs REFUNDS_DB_URL, REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and",
-            "REFUNDS_DB_MIGRATION_PASSWORD. For a user of a fixed host also REFUNDS_DB_USER_HOSTS, or",
-            "REFUNDS_DB_PASSWORD to have the host found."
+            "REFUNDS_DB_MIGRATION_PASSWORD. If the user is bound to a host, also REFUNDS_DB_USER_HOSTS, or",
+            "REFUNDS_DB_PASSWORD to detect the host."
         })
 final class Migrate implements Callable<Integer> {
 
@@ -33,7 +32,7 @@ final class Migrate implements Callable<Integer> {
         String value = System.getenv().getOrDefault(variable, "");
         if (value.isBlank()) {
             throw new IllegalArgumentException(
-                    variable + " is not set; ./refunds migrate --help names all that is needed");
+                    variable + " is not set; ./refunds migrate --help lists the required variables");
         }
         return value;
     }

@@ -11,18 +11,18 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** What providers told of refunds that are none of ours. */
+/** Lists and dismisses orphans: evidence that matches none of our refunds. */
 @Command(
         name = "orphans",
         mixinStandardHelpOptions = true,
-        description = "Lists what providers told of refunds that are none of ours, the oldest first.")
+        description = "Lists provider evidence that matches none of our refunds, oldest first.")
 final class Orphans implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
-    @Option(names = "--json", description = "The desk's own answer, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Option(names = "--cursor", defaultValue = "0", description = "Continue after this id.")
@@ -59,10 +59,10 @@ final class Orphans implements Callable<Integer> {
     @Command(
             name = "dismiss",
             mixinStandardHelpOptions = true,
-            description = "Takes explained orphans off the list. Nothing is booked, and the evidence stays.")
+            description = "Removes explained orphans from the list. Nothing is booked, and the evidence stays.")
     int dismiss(
             @Parameters(paramLabel = "ID", arity = "1..*", description = "As listed; at most 500.") List<Long> ids,
-            @Option(names = "--reason", required = true, description = "What explains them.") String reason) {
+            @Option(names = "--reason", required = true, description = "The explanation.") String reason) {
         JsonNode answer = OperatorClient.ofEnvironment().post("/orphans/dismiss", Map.of("ids", ids, "reason", reason));
         PrintWriter out = spec.commandLine().getOut();
         out.println(

@@ -13,29 +13,29 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** An operator's command about one provider. Each ends with how the provider is switched then. */
+/** Base of {@code pause}, {@code resume} and {@code budget}. Each prints the provider's controls afterwards. */
 abstract class ProviderCommand implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
-    private CommandSpec spec;
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
+    CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "PROVIDER", description = "Its name in the configuration, as ledger.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String provider;
 
-    @Option(names = "--json", description = "The desk's own answer, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** What to switch; empty only to look. */
+    /** The controls to change; empty to only show them. */
     abstract Map<String, Object> change();
 
     @Override
     public Integer call() {
         Map<String, Object> change = change();
         String path = "/providers/" + Call.part(provider);
-        OperatorClient desk = OperatorClient.ofEnvironment();
-        JsonNode now = change.isEmpty() ? desk.get(path) : desk.put(path, change);
+        OperatorClient api = OperatorClient.ofEnvironment();
+        JsonNode now = change.isEmpty() ? api.get(path) : api.put(path, change);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(now);
@@ -46,16 +46,15 @@ abstract class ProviderCommand implements Callable<Integer> {
         return ExitStatus.DONE;
     }
 
-    /** Stops sends to a provider. */
     @Command(
             name = "pause",
             mixinStandardHelpOptions = true,
             description =
-                    "Stops sends to a provider, in every instance and at once; look-ups go on, and so do calls under way.")
+                    "Stops sends to a provider on all instances immediately. Look-ups and calls in flight continue.")
     static final class Pause extends ProviderCommand {
 
-        @Option(names = "--reason", required = true, description = "Why, in words for people.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+        @Option(names = "--reason", required = true, description = "The reason, for the record.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         private String reason;
 
         @Override
@@ -64,23 +63,20 @@ abstract class ProviderCommand implements Callable<Integer> {
         }
     }
 
-    /** Lets sends to a provider go on. */
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description =
-                    "Lets sends to a provider go on. What has waited is woken within the next minutes, not all at once.")
+            description = "Resumes sends to a provider. Waiting refunds are woken gradually over the next minutes.")
     static final class Resume extends ProviderCommand {
 
-        @Option(names = "--reason", required = true, description = "Why, in words for people.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+        @Option(names = "--reason", required = true, description = "The reason, for the record.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         private String reason;
 
         @Option(
                 names = "--new-database",
-                description =
-                        "Takes the database's new server for good, after a failover or a move: refunds that were about to"
-                                + " be sent are looked up first. docs/operating.md says what to settle before.")
+                description = "Adopts the new database server after a failover or a move. Refunds that were about to"
+                        + " be sent are looked up first. Read docs/operating.md before you use it.")
         private boolean newDatabase;
 
         @Override
@@ -89,27 +85,22 @@ abstract class ProviderCommand implements Callable<Integer> {
         }
     }
 
-    /** How many calls a second a provider gets. */
     @Command(
             name = "budget",
             mixinStandardHelpOptions = true,
-            description = "Sets how many calls a second a provider gets from all instances together, or shows it.",
+            description = "Sets or shows a provider's rate limit, shared by all instances.",
             footer =
-                    "A second may see up to twice as many after a rest: set half of what the provider never lets pass.")
+                    "After an idle period, one second may see twice as many calls. Set half of the provider's hard limit.")
     static final class Budget extends ProviderCommand {
-
-        @Spec
-        @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
-        private CommandSpec spec;
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "N",
-                description = "Calls a second, look-ups and sends together; without it the budget is shown.")
+                description = "Calls per second, look-ups and sends together; omit it to show the limit.")
         private @Nullable Double callsPerSecond;
 
-        @Option(names = "--reason", description = "Why, in words for people; needed with N.")
+        @Option(names = "--reason", description = "The reason, for the record; required with N.")
         private @Nullable String reason;
 
         @Override

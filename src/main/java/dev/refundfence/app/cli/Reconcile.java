@@ -24,38 +24,38 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Brings a provider's settlement file to the desk, as evidence. The same file again changes nothing. */
+/** Imports a provider's settlement file as evidence. Importing the same file again changes nothing. */
 @Command(
         name = "reconcile",
         mixinStandardHelpOptions = true,
         description = {
-            "Reads a settlement file and keeps each line as evidence about its refund: a hint, which a look-up confirms. Lines about refunds",
-            "that are none of ours are listed by ./refunds orphans. The same file may be brought again."
+            "Imports a settlement file. Each line is stored as a hint, which a look-up confirms. Lines that match",
+            "none of our refunds are listed by ./refunds orphans. Safe to repeat."
         },
         footer = {
-            "CSV with a head: provider_refund_id,amount_minor,currency,status and, if there is one, provider_key (our key there).",
+            "CSV with a header: provider_refund_id,amount_minor,currency,status and optionally provider_key (the key that we sent).",
             "status is succeeded, failed or returned. All lines are checked before the first is sent."
         })
 final class Reconcile implements Callable<Integer> {
 
-    // So many of the longest lines still fit into one request.
+    // This many lines of maximum length fit into one request.
     private static final int BATCH = 50;
     private static final Columns COLUMNS =
             new Columns(List.of("provider_refund_id", "amount_minor", "currency", "status"), List.of("provider_key"));
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String provider;
 
     @Parameters(index = "1", paramLabel = "SETTLEMENT.csv", description = "The file; - for standard input.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String file;
 
-    @Option(names = "--json", description = "The sums alone, for machines.")
+    @Option(names = "--json", description = "Print only the totals, as JSON.")
     private boolean json;
 
     private long stored;
@@ -80,7 +80,7 @@ final class Reconcile implements Callable<Integer> {
     }
 
     private void sendAll(InputFile input, long lines) throws IOException {
-        OperatorClient desk = OperatorClient.ofEnvironment();
+        OperatorClient api = OperatorClient.ofEnvironment();
         List<Map<String, Object>> batch = new ArrayList<>();
         try (CsvFile csv = input.csv();
                 Bar bar = json ? null : new Bar("settlement lines", lines)) {
@@ -92,7 +92,7 @@ final class Reconcile implements Callable<Integer> {
                 }
                 batch.add(fields(parse(row, position)));
                 if (batch.size() == BATCH || position == lines) {
-                    send(desk, input.fingerprint().sha256(), batch);
+                    send(api, input.fingerprint().sha256(), batch);
                     batch.clear();
                 }
                 if (bar != null) {
@@ -102,15 +102,15 @@ final class Reconcile implements Callable<Integer> {
         }
     }
 
-    private void send(OperatorClient desk, String hash, List<Map<String, Object>> batch) {
-        JsonNode taken = desk.post(
+    private void send(OperatorClient api, String hash, List<Map<String, Object>> batch) {
+        JsonNode taken = api.post(
                 "/settlements/" + Call.part(provider), Map.of("file_sha256", hash, "lines", List.copyOf(batch)));
         stored += taken.path("stored").asLong();
         seenBefore += taken.path("seen_before").asLong();
         unmatched += taken.path("unmatched").asLong();
     }
 
-    /** How many lines there are; refuses a file in which any cannot be read, before anything is sent. */
+    /** Returns the number of lines. Refuses the whole file if any line is invalid. */
     private long check(InputFile input) throws IOException {
         long lines = 0;
         LineFaults faults = new LineFaults();
@@ -143,7 +143,7 @@ final class Reconcile implements Callable<Integer> {
         }
     }
 
-    /** {@code position}: among the rows with content. With the file's hash it identifies a line that was stored before. */
+    /** {@code position} counts non-empty rows. Together with the file's hash it identifies a line across imports. */
     private static SettlementLine parse(CsvRow row, long position) {
         return new SettlementLine(
                 position,

@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -19,24 +20,24 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** The review desk on the command line; docs/reviews.md tells its rules. */
+/** The {@code review} commands. See docs/reviews.md for the rules. */
 @Command(
         name = "review",
         subcommands = {ResolveAll.class, ApproveAll.class},
         mixinStandardHelpOptions = true,
-        description = "Refunds that a person must decide about.",
+        description = "Lists and resolves refunds that need an operator's decision.",
         footer = {
-            "The desk is at REFUNDS_URL; you are REFUNDS_OPERATOR with REFUNDS_OPERATOR_PASSWORD. A stack of ./refunds up is",
+            "Uses REFUNDS_URL, REFUNDS_OPERATOR and REFUNDS_OPERATOR_PASSWORD. A stack started by ./refunds up is",
             "found without them."
         })
 final class Review implements Runnable {
 
-    private static final String SCOPE = "The caller whose refund it is; needed where two callers use the same key.";
-    private static final String JSON = "The desk's own answer, for machines.";
+    private static final String SCOPE = "The refund's caller; required if two callers use the same key.";
+    private static final String JSON = "Print JSON.";
     private static final int PAGE = 500;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Override
@@ -45,15 +46,15 @@ final class Review implements Runnable {
                 spec.commandLine(), "Which one: list, show, resolve, approve, resolve-all or approve-all?");
     }
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "What waits, the longest first.")
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists open reviews, oldest first.")
     int list(
-            @Option(names = "--reason", description = "Only those of this reason.") @Nullable String reason,
-            @Option(names = "--provider", description = "Only those of this provider.") @Nullable String provider,
+            @Option(names = "--reason", description = "Filter by review reason.") @Nullable String reason,
+            @Option(names = "--provider", description = "Filter by provider.") @Nullable String provider,
             @Option(names = "--json", description = JSON) boolean json) {
         String path =
                 "/reviews?limit=" + PAGE + Call.parameter("reason", reason) + Call.parameter("provider", provider);
         JsonNode page = OperatorClient.ofEnvironment().get(path);
-        say(
+        print(
                 json,
                 page,
                 () -> Cells.print(
@@ -75,50 +76,47 @@ final class Review implements Runnable {
         return ExitStatus.DONE;
     }
 
-    @Command(name = "show", mixinStandardHelpOptions = true, description = "Everything about one refund.")
+    @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows everything about one refund.")
     int show(
             @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        OperatorClient desk = OperatorClient.ofEnvironment();
-        JsonNode file = desk.get("/refunds/" + name(desk, scope, key));
-        say(json, file, () -> tell(file));
+        OperatorClient api = OperatorClient.ofEnvironment();
+        JsonNode details = api.get("/refunds/" + name(api, scope, key));
+        print(json, details, () -> printDetails(details));
         return ExitStatus.DONE;
     }
 
-    /** What is to be decided. */
-    static final class Decided {
+    /** The options of {@code resolve}. */
+    static final class ResolutionOptions {
         @Option(
                 names = "--resolution",
                 required = true,
                 description = "confirm_succeeded, confirm_nothing_moved, look_up_again, send_again or dismiss.")
-        @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String resolution;
 
-        @Option(
-                names = "--evidence",
-                required = true,
-                description = "Where the proof is: a ticket, a statement's line.")
-        @SuppressWarnings("NullAway.Init") // As above.
+        @Option(names = "--evidence", required = true, description = "A reference to the proof, such as a ticket.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String evidence;
 
-        @Option(names = "--reason", required = true, description = "Words for people.")
-        @SuppressWarnings("NullAway.Init") // As above.
+        @Option(names = "--reason", required = true, description = "The reason for the decision.")
+        @SuppressWarnings("NullAway.Init") // Set by picocli.
         String reason;
 
-        @Option(names = "--provider-refund-id", description = "The provider's refund, for confirm_succeeded.")
+        @Option(names = "--provider-refund-id", description = "The provider's refund id, for confirm_succeeded.")
         @Nullable
         String providerRefundId;
 
-        @Option(names = "--moved", description = "What moved, in minor units, if not what was ordered.")
+        @Option(names = "--moved", description = "The minor units that moved, if not the ordered amount.")
         @Nullable
         Long moved;
 
-        @Option(names = "--moved-currency", description = "In which currency it moved, if not the ordered one.")
+        @Option(names = "--moved-currency", description = "The currency that moved, if not the ordered one.")
         @Nullable
         String movedCurrency;
 
-        @Option(names = "--attempt", description = "The attempt that you saw; without it, the newest.")
+        @Option(names = "--attempt", description = "The attempt that you reviewed. Default: the newest.")
         @Nullable
         Long attempt;
 
@@ -141,16 +139,19 @@ final class Review implements Runnable {
         }
     }
 
-    @Command(name = "resolve", mixinStandardHelpOptions = true, description = "Decides, or proposes to.")
+    @Command(
+            name = "resolve",
+            mixinStandardHelpOptions = true,
+            description = "Resolves a review, or proposes a resolution for approval.")
     int resolve(
             @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
-            @picocli.CommandLine.Mixin Decided decided,
+            @Mixin ResolutionOptions options,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        OperatorClient desk = OperatorClient.ofEnvironment();
-        String name = name(desk, scope, key);
-        long seen = desk.get("/refunds/" + name).path("refund").path("attempt").asLong();
-        return outcome(json, desk.post("/reviews/" + name + "/resolutions", decided.body(seen)));
+        OperatorClient api = OperatorClient.ofEnvironment();
+        String name = name(api, scope, key);
+        long seen = api.get("/refunds/" + name).path("refund").path("attempt").asLong();
+        return outcome(json, api.post("/reviews/" + name + "/resolutions", options.body(seen)));
     }
 
     /** What the approver was shown. */
@@ -159,13 +160,13 @@ final class Review implements Runnable {
                 names = "--proposal",
                 required = true,
                 paramLabel = "ID",
-                description = "The proposal that you looked at.")
+                description = "The proposal that you reviewed.")
         long proposal;
 
         @Option(
                 names = "--effect",
                 required = true,
-                description = "What it does to the money, as shown: 'book 15.00 EUR'.")
+                description = "Its effect on the money, as shown: 'book 15.00 EUR'.")
         String effect = "";
     }
 
@@ -173,7 +174,7 @@ final class Review implements Runnable {
             name = "approve",
             mixinStandardHelpOptions = true,
             description = {
-                "Approves what another person proposed.",
+                "Approves another operator's proposal.",
                 "Without --proposal and --effect it shows the proposal and the command that approves it."
             })
     int approve(
@@ -181,53 +182,54 @@ final class Review implements Runnable {
             @ArgGroup(exclusive = false) @Nullable Shown shown,
             @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
-        OperatorClient desk = OperatorClient.ofEnvironment();
-        JsonNode file = desk.get("/refunds/" + name(desk, scope, key));
+        OperatorClient api = OperatorClient.ofEnvironment();
+        JsonNode details = api.get("/refunds/" + name(api, scope, key));
         if (shown == null) {
-            JsonNode proposal = openProposal(file);
+            JsonNode proposal = openProposal(details);
             if (proposal == null) {
                 throw new RefusedException("not_found: nothing waits for approval about " + key);
             }
-            say(json, proposal, () -> tellProposal(file.path("refund"), proposal));
+            print(json, proposal, () -> printProposal(details.path("refund"), proposal));
             throw new IllegalArgumentException(
                     "nothing was approved: name what you approve with --proposal and --effect");
         }
-        if (file.path("resolutions")
+        if (details.path("resolutions")
                 .valueStream()
                 .noneMatch(one -> one.path("id").asLong() == shown.proposal)) {
             throw new RefusedException("not_found: " + key + " has no proposal " + shown.proposal);
         }
-        return outcome(json, desk.post("/resolutions/" + shown.proposal + "/approve", Map.of("effect", shown.effect)));
+        return outcome(json, api.post("/resolutions/" + shown.proposal + "/approve", Map.of("effect", shown.effect)));
     }
 
-    /** The newest proposal, if it is about the present attempt and not applied; else null. */
-    private static @Nullable JsonNode openProposal(JsonNode file) {
-        JsonNode newest = file.path("resolutions").path(file.path("resolutions").size() - 1);
+    /** Returns the newest proposal if it is for the current attempt and not yet applied; else null. */
+    private static @Nullable JsonNode openProposal(JsonNode details) {
+        JsonNode newest =
+                details.path("resolutions").path(details.path("resolutions").size() - 1);
         return newest.path("applied_at").isNull()
-                        && newest.path("attempt").equals(file.path("refund").path("attempt"))
+                        && newest.path("attempt").equals(details.path("refund").path("attempt"))
                 ? newest
                 : null;
     }
 
-    private void tellProposal(JsonNode refund, JsonNode proposal) {
+    private void printProposal(JsonNode refund, JsonNode proposal) {
         out().printf("%nWaits for approval%n");
         Cells.fields(out(), proposal);
         out().printf(
                         "%nTo approve it:%n  ./refunds review approve --scope=%s --proposal %s --effect %s -- %s%n",
-                        shellWord(refund.path("scope")),
+                        shellQuote(refund.path("scope")),
                         proposal.path("id").asLong(),
-                        shellWord(proposal.path("effect")),
-                        shellWord(refund.path("operation_key")));
+                        shellQuote(proposal.path("effect")),
+                        shellQuote(refund.path("operation_key")));
     }
 
-    /** The line is pasted into a shell. */
-    private static String shellWord(JsonNode value) {
+    /** Escapes a value for a line that is pasted into a shell. */
+    private static String shellQuote(JsonNode value) {
         String word = value.asString("").replaceAll("[^A-Za-z0-9._:@ -]", "_");
         return word.contains(" ") ? "'" + word + "'" : word;
     }
 
     private int outcome(boolean json, JsonNode outcome) {
-        say(
+        print(
                 json,
                 outcome,
                 () -> out().println("  resolution " + outcome.path("id").asLong() + ": "
@@ -237,17 +239,17 @@ final class Review implements Runnable {
         return ExitStatus.DONE;
     }
 
-    private void tell(JsonNode file) {
-        Cells.fields(out(), file.path("refund"));
+    private void printDetails(JsonNode details) {
+        Cells.fields(out(), details.path("refund"));
         Cells.section(
                 out(),
                 "Claims",
-                file.path("claims"),
+                details.path("claims"),
                 List.of("attempt", "kind", "claimed_at", "called_at", "heard", "ended_as"));
         Cells.section(
                 out(),
                 "Evidence",
-                file.path("evidence"),
+                details.path("evidence"),
                 List.of(
                         "id",
                         "kind",
@@ -262,12 +264,12 @@ final class Review implements Runnable {
         Cells.section(
                 out(),
                 "Changes",
-                file.path("transitions"),
+                details.path("transitions"),
                 List.of("at", "from_state", "to_state", "cause", "actor", "reason"));
         Cells.section(
                 out(),
                 "Resolutions",
-                file.path("resolutions"),
+                details.path("resolutions"),
                 List.of(
                         "id",
                         "attempt",
@@ -278,21 +280,21 @@ final class Review implements Runnable {
                         "proposed_by",
                         "approved_by",
                         "applied_at"));
-        JsonNode proposal = openProposal(file);
+        JsonNode proposal = openProposal(details);
         if (proposal != null) {
-            tellProposal(file.path("refund"), proposal);
+            printProposal(details.path("refund"), proposal);
         }
     }
 
-    /** {@code scope/key} as it stands in a path; the scope is looked for where it is not given. */
-    private static String name(OperatorClient desk, @Nullable String scope, String key) {
+    /** Returns {@code scope/key} for a URL path. A missing scope is taken from the open review with that key. */
+    private static String name(OperatorClient api, @Nullable String scope, String key) {
         String caller = scope != null
                 ? scope
-                : ReviewSelection.byKey(desk, key).path("scope").asString();
+                : ReviewSelection.byKey(api, key).path("scope").asString();
         return Call.part(caller) + "/" + Call.part(key);
     }
 
-    private void say(boolean json, JsonNode answer, Runnable table) {
+    private void print(boolean json, JsonNode answer, Runnable table) {
         if (json) {
             out().println(answer);
         } else {

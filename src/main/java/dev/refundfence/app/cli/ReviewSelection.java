@@ -10,41 +10,43 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The options that say which open reviews a command is about. */
+/** The options that select open reviews. */
 final class ReviewSelection {
 
     @Parameters(paramLabel = "KEY", arity = "0..*", description = "Only these refunds.")
     List<String> keys = new ArrayList<>();
 
-    @Option(names = "--review-reason", description = "Only those that wait for this reason, as review list shows it.")
+    @Option(names = "--review-reason", description = "Filter by review reason, as shown by review list.")
     @Nullable
     String reviewReason;
 
-    @Option(names = "--provider", description = "Only those of this provider.")
+    @Option(names = "--provider", description = "Filter by provider.")
     @Nullable
     String provider;
 
-    @Option(names = "--scope", description = "Only those of this caller.")
+    @Option(names = "--scope", description = "Filter by caller.")
     @Nullable
     String scope;
 
     /** The one open review with that key. */
-    static JsonNode byKey(OperatorClient desk, String key) {
+    static JsonNode byKey(OperatorClient api, String key) {
         ReviewSelection selection = new ReviewSelection();
         selection.keys.add(key);
-        return selection.find(desk).getFirst();
+        return selection.find(api).getFirst();
     }
 
     boolean isEmpty() {
         return keys.isEmpty() && reviewReason == null && provider == null && scope == null;
     }
 
-    /** One for each refund, from all pages. Refuses a key that names no review, or those of two callers. */
-    List<JsonNode> find(OperatorClient desk) {
+    /**
+     * Returns one review per refund, from all pages. Refuses a key that matches no review or those of several callers.
+     */
+    List<JsonNode> find(OperatorClient api) {
         Map<Long, JsonNode> found = new LinkedHashMap<>();
         String cursor = null;
         do {
-            JsonNode page = desk.get("/reviews?limit=500" + Call.parameter("reason", reviewReason)
+            JsonNode page = api.get("/reviews?limit=500" + Call.parameter("reason", reviewReason)
                     + Call.parameter("provider", provider) + Call.parameter("cursor", cursor));
             page.path("items")
                     .valueStream()
@@ -62,7 +64,7 @@ final class ReviewSelection {
                 throw new IllegalArgumentException(
                         count == 0
                                 ? "no open review has the key '" + key
-                                        + "'; to see a refund that does not wait: review show KEY --scope CALLER"
+                                        + "'; to see a refund that is not in review: review show KEY --scope CALLER"
                                 : "two callers have a review with the key '" + key + "'; say which with --scope");
             }
         }

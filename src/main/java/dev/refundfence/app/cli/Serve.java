@@ -8,11 +8,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The application alone. Its settings come from the environment; {@link RefundsProperties} has them all. */
+/** Runs the application. {@link RefundsProperties} lists its settings. */
 @Command(
         name = "serve",
         mixinStandardHelpOptions = true,
-        description = "Runs the application alone, configured from outside; several can run side by side.",
+        description = "Runs the application, configured by the environment. Several instances can run side by side.",
         footer = {
             "Needs REFUNDS_DB_URL (jdbc:mysql://host:port/schema), REFUNDS_DB_USER and REFUNDS_DB_PASSWORD;",
             "tables made by ./refunds migrate (the launcher runs it first if REFUNDS_DB_MIGRATION_USER is set); TEMPORAL_ADDRESS",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Any --key=value is a setting of the application too, e.g. --server.port=8080."
         })
 final class Serve implements Callable<Integer> {
-    /** No exit status: the JVM goes on. */
+    /** Returned instead of an exit status: the JVM keeps running. */
     static final int RUNNING = -1;
 
     @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")

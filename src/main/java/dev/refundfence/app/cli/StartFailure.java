@@ -9,15 +9,15 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Why the application did not start, where a person can mend it. Spring wraps the reason in one exception per bean on the way; its own
- * way to an exit status works only while nobody catches what it throws, and the command line does.
+ * A start-up failure that an operator can fix. Spring wraps the cause in one exception per bean, and its own exit
+ * status handling does not work here, because the command line catches the exception.
  *
- * @param status what the process exits with
- * @param message names the thing and the fix
+ * @param status the exit status
+ * @param message the cause and the fix
  */
 record StartFailure(int status, String message) {
 
-    /** The reason within {@code failure}; empty if none of its causes is for a person to mend. */
+    /** Searches the causes of {@code failure}; empty if an operator can fix none of them. */
     static Optional<StartFailure> within(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof StartRefusedException refused) {

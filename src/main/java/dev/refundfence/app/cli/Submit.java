@@ -28,32 +28,32 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Asks for all refunds of a file, or registers all its payments; docs/submitting-files.md tells the rules. */
+/** Submits a file of refunds or payments. See docs/submitting-files.md for the rules. */
 @Command(
         name = "submit",
         mixinStandardHelpOptions = true,
         description = {
-            "Asks for the refunds of a file, or registers its payments, and keeps each answer in a result file. The same file may be sent",
-            "again at any time: nothing moves a second time, and a run that was stopped goes on where it ended."
+            "Requests the refunds in a file, or registers its payments, and writes each result to a result file.",
+            "Safe to repeat: no money moves twice, and an interrupted run continues where it stopped."
         },
         footer = {
             "",
             "Refunds, as CSV or as one JSON object a line: operation_key,payment_id,amount_minor,currency,reason",
             "Payments:                                     payment_id,provider,provider_payment_id,captured_minor,currency",
             "",
-            "Exit status: 0 every line is taken in; 1 some were refused; 2 a line is wrong, and nothing was sent;",
-            "3 the application stopped answering: run it again."
+            "Exit status: 0 every line was accepted; 1 some were refused; 2 a line is wrong, and nothing was sent;",
+            "3 the application stopped responding: run it again."
         })
 final class Submit implements Callable<Integer> {
 
-    private static final int MOST_AT_ONCE = 256;
+    private static final int MAX_AT_ONCE = 256;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "The file; - for standard input.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String file;
 
     @Option(names = "--check", description = "Only check the lines; nothing is sent.")
@@ -62,36 +62,36 @@ final class Submit implements Callable<Integer> {
     @Option(
             names = "--outcome",
             description =
-                    "Only show how each line's refund stands now; nothing is sent. Exit status 1 unless all succeeded.")
+                    "Only show the state of each line's refund; nothing is sent. Exit status 1 unless all succeeded.")
     private boolean outcome;
 
-    @Option(names = "--json", description = "With --outcome: one JSON object a line, for machines.")
+    @Option(names = "--json", description = "With --outcome: print one JSON object per line.")
     private boolean json;
 
     @Option(
             names = "--at-once",
             paramLabel = "N",
             defaultValue = "16",
-            description = "Requests at the same time (${DEFAULT-VALUE}); 1 keeps the order of the file.")
+            description = "Concurrent requests (${DEFAULT-VALUE}); 1 keeps the order of the file.")
     private int atOnce;
 
-    @Option(names = "--results", paramLabel = "FILE", description = "Where the answers go (FILE.results.ndjson).")
+    @Option(names = "--results", paramLabel = "FILE", description = "The result file (FILE.results.ndjson).")
     private @Nullable Path results;
 
-    @Option(names = "--again", description = "Ask for every line, also where the result file has its answer.")
+    @Option(names = "--again", description = "Send every line, even those that are already in the result file.")
     private boolean again;
 
     @Option(
             names = "--give-up-after",
             paramLabel = "SECONDS",
             defaultValue = "300",
-            description = "How long to ask for a line that gets no answer (${DEFAULT-VALUE}).")
-    private int patience;
+            description = "How long to retry a line that gets no response (${DEFAULT-VALUE}).")
+    private int retryFor;
 
     @Override
     public Integer call() throws IOException {
-        if (atOnce < 1 || atOnce > MOST_AT_ONCE) {
-            throw new IllegalArgumentException("--at-once must be 1 to " + MOST_AT_ONCE + ", but is " + atOnce);
+        if (atOnce < 1 || atOnce > MAX_AT_ONCE) {
+            throw new IllegalArgumentException("--at-once must be 1 to " + MAX_AT_ONCE + ", but is " + atOnce);
         }
         if (outcome ? onlyCheck || again : json) {
             throw new IllegalArgumentException(
@@ -106,13 +106,13 @@ final class Submit implements Callable<Integer> {
             return showOutcomes(input);
         }
         if (check.repeated() > 0) {
-            say(String.format(
+            print(String.format(
                     Locale.ROOT,
                     "%d lines repeat a key for the same thing: that is one refund; another one needs a key of its own",
                     check.repeated()));
         }
         if (onlyCheck) {
-            say(String.format(
+            print(String.format(
                     Locale.ROOT,
                     "%d lines, each well formed%s; nothing was sent",
                     check.lines(),
@@ -143,19 +143,19 @@ final class Submit implements Callable<Integer> {
         ClientLogin login = ClientLogin.find(System.getenv(), LocalStack.folder());
         Map<Long, String> refusals = ResultFile.refusals(resultPath(input), head(input, login));
         OutcomeReport report = new OutcomeReport(spec.commandLine().getOut(), json);
-        new Outcomes(login.connection(), Duration.ofSeconds(patience), refusals, this::warn)
+        new Outcomes(login.connection(), Duration.ofSeconds(retryFor), refusals, this::warn)
                 .forEach(input, report::add);
         return report.finish();
     }
 
-    private void warn(String words) {
-        if (!words.isEmpty()) {
-            spec.commandLine().getErr().println(Cells.clean(words));
+    private void warn(String message) {
+        if (!message.isEmpty()) {
+            spec.commandLine().getErr().println(Cells.clean(message));
         }
     }
 
     private Path resultPath(InputFile input) {
-        return results == null ? input.usualResults() : results;
+        return results == null ? input.defaultResults() : results;
     }
 
     private static ResultFile.Head head(InputFile input, ClientLogin login) {
@@ -171,11 +171,11 @@ final class Submit implements Callable<Integer> {
             long before = tally.all();
             try (Bar bar = new Bar("sending", lines)) {
                 bar.reach(before);
-                new Submission(input, answers, login.connection(), atOnce, Duration.ofSeconds(patience))
+                new Submission(input, answers, login.connection(), atOnce, Duration.ofSeconds(retryFor))
                         .run(signals.stop(), tally, bar);
             } finally {
                 summarize(tally, before, lines);
-                say("answers: " + kept);
+                print("answers: " + kept);
             }
         }
         if (tally.all() < lines) {
@@ -192,10 +192,10 @@ final class Submit implements Callable<Integer> {
                     List.of("answer", "code", "lines"));
         }
         if (before > 0) {
-            say(String.format(Locale.ROOT, "%d of them were answered in an earlier run", before));
+            print(String.format(Locale.ROOT, "%d of them were answered in an earlier run", before));
         }
         if (tally.all() < lines) {
-            say(String.format(
+            print(String.format(
                     Locale.ROOT,
                     "%d of %d lines have no answer: run the same command again, it goes on where this one ended",
                     lines - tally.all(),
@@ -203,12 +203,12 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private void say(String line) {
+    private void print(String line) {
         spec.commandLine().getOut().println("  " + line);
         spec.commandLine().getOut().flush();
     }
 
-    /** Prints the lines of {@code submit --outcome} as they come, so that a file may have any size. */
+    /** Streams the output of {@code submit --outcome}, so that a file may have any size. */
     private static final class OutcomeReport {
 
         private final PrintWriter out;

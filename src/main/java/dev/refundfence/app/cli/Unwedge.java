@@ -13,31 +13,29 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** A new run for a refund whose own makes no progress. */
+/** Replaces a stuck workflow run. */
 @Command(
         name = "unwedge",
         mixinStandardHelpOptions = true,
-        description =
-                "Ends a refund's workflow run that makes no progress and starts another. Safe at any time: the worst"
-                        + " that follows is a wait, and nothing is sent twice.")
+        description = "Terminates a refund's stuck workflow run and starts a new one. Safe at any time: it may"
+                + " delay the refund, but nothing is sent twice.")
 final class Unwedge implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String key;
 
     @Option(
             names = "--scope",
-            description =
-                    "The caller whose refund it is. Default: REFUNDS_CLIENT, else the one of the stack that is up.")
+            description = "The refund's caller. Default: REFUNDS_CLIENT, else the running stack's caller.")
     private @Nullable String scope;
 
-    @Option(names = "--reason", defaultValue = "it made no progress", description = "Why, in words for people.")
-    @SuppressWarnings("NullAway.Init") // As above.
+    @Option(names = "--reason", defaultValue = "it made no progress", description = "The reason, for the record.")
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String reason;
 
     @Override

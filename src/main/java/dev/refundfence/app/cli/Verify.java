@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the database itself, so that a restored backup can be checked before anything runs on it. */
+/** Reads the database directly, so that a restored backup can be checked before the application runs on it. */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
@@ -26,10 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class Verify implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
-    @Option(names = "--json", description = "The differences, for machines.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override

@@ -1,4 +1,4 @@
-/** The command line: what `./refunds` hands over to once a JDK is found and everything is built. */
+/** The commands of {@code ./refunds}. */
 @NullMarked
 package dev.refundfence.app.cli;
 

@@ -4,10 +4,10 @@ import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 
-/** Ends where a line does not: a quote that was never closed must not bring a whole file into memory. */
+/** Limits the length of a line, so that an unclosed quote cannot load a whole file into memory. */
 public final class BoundedReader extends FilterReader {
 
-    /** In characters: more than the longest body, with room for what others read ahead. */
+    /** In characters. Larger than the largest request body, with room for read-ahead buffers. */
     public static final int LONGEST_LINE = 256 * 1024;
 
     private long sinceLine;
@@ -17,7 +17,7 @@ public final class BoundedReader extends FilterReader {
         super(reader);
     }
 
-    /** A line has ended. */
+    /** Resets the count at the end of a line. */
     public void lineEnded() {
         sinceLine = 0;
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The columns that a CSV file must have and may have, in any order. */
+/** The required and optional columns of a CSV file, in any order. */
 public record Columns(List<String> required, List<String> optional) {
 
-    /** Each missing, unknown and repeated column by name; empty if the header fits. */
+    /** Names the missing, unknown and repeated columns; empty if the header is valid. */
     public List<String> faults(List<String> header) {
         return Stream.of(
                         fault("missing", required.stream().filter(name -> !header.contains(name))),
@@ -25,7 +25,7 @@ public record Columns(List<String> required, List<String> optional) {
         return names.distinct().reduce((some, next) -> some + ", " + next).map(all -> kind + " columns: " + all);
     }
 
-    /** As a header; the optional columns stand in brackets. */
+    /** Formats the columns as a header, with the optional ones in brackets. */
     @Override
     public String toString() {
         return String.join(",", required) + "[," + String.join(",", optional) + "]";

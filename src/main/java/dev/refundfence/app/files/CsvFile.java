@@ -14,7 +14,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
-/** CSV with a header, as spreadsheets save it, read row by row. Used by one thread at a time. */
+/** Reads a CSV file with a header row by row, in the formats that spreadsheets save. Not thread-safe. */
 public final class CsvFile implements Closeable {
 
     private final BoundedReader reader;
@@ -24,9 +24,9 @@ public final class CsvFile implements Closeable {
     private final List<String> header;
     private boolean broken;
 
-    /** Reads the header of a text from {@link TextFiles#open}; an {@link IllegalArgumentException} if there is none. */
+    /** Reads the header from {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is none. */
     public CsvFile(BufferedReader text) throws IOException {
-        // No column's name holds one of these, so the first one in the file is its delimiter.
+        // No column name contains one of these characters, so the first one in the file is the delimiter.
         delimiter = (char) TextFiles.preview(text)
                 .chars()
                 .filter(c -> ",;\t".indexOf(c) >= 0)
@@ -55,12 +55,12 @@ public final class CsvFile implements Closeable {
         return names.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).toList();
     }
 
-    /** The columns' names in lower case. Spreadsheets also save columns without a name; these must be empty. */
+    /** The column names in lower case. Unnamed columns, which spreadsheets add, are omitted and must be empty. */
     public List<String> header() {
         return header.stream().filter(name -> !name.isEmpty()).toList();
     }
 
-    /** The next row that is not empty; null at the end, and after a row whose end cannot be found. */
+    /** Returns the next non-empty row; null at the end of the file, and after an unterminated row. */
     public @Nullable CsvRow next() {
         try {
             List<String> cells = broken ? List.of() : nextCells();
@@ -110,7 +110,7 @@ public final class CsvFile implements Closeable {
         return null;
     }
 
-    /** Two quotes left open in two rows are one valid field to CSV, and the second row would be lost in it. */
+    /** Two unclosed quotes in two rows form one valid CSV field, which would swallow the second row. */
     private boolean holdsRow(String cell) {
         return cell.lines().count() > 1
                 && cell.lines()

@@ -16,12 +16,12 @@ public final class CsvRow {
         this.fault = fault;
     }
 
-    /** As a spreadsheet counts: from 1, with the header and the empty rows. */
+    /** The row number as in a spreadsheet: from 1, counting the header and empty rows. */
     public long number() {
         return number;
     }
 
-    /** Empty where the column is missing. */
+    /** Returns the field; empty if the column is missing. */
     public String text(String name) {
         if (fault != null) {
             throw new IllegalArgumentException(fault);
@@ -29,12 +29,12 @@ public final class CsvRow {
         return fields.getOrDefault(name, "");
     }
 
-    /** Null where the column is missing or empty. */
+    /** Returns the field; null if it is missing or empty. */
     public @Nullable String optional(String name) {
         return text(name).isEmpty() ? null : text(name);
     }
 
-    /** An amount in minor units. */
+    /** Parses the field as an amount in minor units. */
     public long whole(String name) {
         try {
             return Long.parseLong(text(name));

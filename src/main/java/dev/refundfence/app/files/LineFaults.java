@@ -3,7 +3,7 @@ package dev.refundfence.app.files;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts the wrong lines of a file, and keeps the first twenty to show. */
+/** Counts the invalid lines of a file, and keeps the first twenty errors. */
 public final class LineFaults {
 
     private static final int MOST_SHOWN = 20;
@@ -11,19 +11,19 @@ public final class LineFaults {
     private final List<String> first = new ArrayList<>();
     private long count;
 
-    /** {@code fault}: the field and the fix. */
+    /** Records an error. {@code fault} names the field and the fix. */
     public void add(long line, String fault) {
         if (count++ < MOST_SHOWN) {
             first.add("line " + line + ": " + fault);
         }
     }
 
-    /** Of all, shown or not. */
+    /** The total number of errors. */
     public long count() {
         return count;
     }
 
-    /** Each with its line's number. */
+    /** The first errors, each with its line number. */
     public List<String> first() {
         return List.copyOf(first);
     }

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 /** Decodes files: UTF-8, unless a byte order mark says UTF-16, as Excel and PowerShell write it. No other encoding is guessed. */
 public final class TextFiles {
 
-    /** What to say of a text that {@link #isUndecodable}. */
+    /** The error message for a text that {@link #isUndecodable}. */
     public static final String WRONG_ENCODING =
             "it is not UTF-8 text; save the file in that encoding (in Excel: CSV UTF-8)";
 
@@ -21,7 +21,9 @@ public final class TextFiles {
 
     private TextFiles() {}
 
-    /** The text without its byte order mark. Bytes that cannot be decoded are marked in it, so that their line can be named. */
+    /**
+     * Opens the text, skipping a byte order mark. Undecodable bytes are replaced, so that their line can be reported.
+     */
     public static BufferedReader open(Path file) throws IOException {
         InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
         bytes.mark(3);

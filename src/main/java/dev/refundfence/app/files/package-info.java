@@ -1,4 +1,4 @@
-/** How every command reads the files that people give it; docs/submitting-files.md lists the rules. */
+/** Reads text and CSV input files by the rules in docs/submitting-files.md. */
 @NullMarked
 package dev.refundfence.app.files;
 

@@ -26,8 +26,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows what is open, as the database says. It is asked at its own pace and never by a scrape: a database that is slow or away costs these
- * numbers and no others. They are gone then, because an old number looks like a good one.
+ * Publishes the backlog counts from the database. They are read on a timer, so a slow database never delays a scrape.
+ * While the database is unavailable the gauges are removed, because stale values would look healthy.
  */
 @Component
 class BacklogGauges {
@@ -37,7 +37,7 @@ class BacklogGauges {
     private final Supplier<Backlog> numbers;
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
-    // The application does not start without its database.
+    // Starts at 1, because the application does not start without its database.
     private final AtomicInteger databaseUp;
 
     @Autowired
@@ -51,16 +51,16 @@ class BacklogGauges {
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
     }
 
-    // By a rate: what runs with a delay shares one thread, and a long pass of the sweep must not stop these numbers.
+    // Fixed rate, because all fixed-delay tasks share one thread, which a long sweep would block.
     @Scheduled(fixedRate = 15_000)
     void read() {
         try {
             show(numbers.get());
             databaseUp.set(1);
-        } catch (DatabaseFailedException away) {
+        } catch (DatabaseFailedException unavailable) {
             gauges.values().forEach(gauge -> gauge.register(List.of(), true));
             if (databaseUp.getAndSet(0) == 1) {
-                LOG.warn("nobody knows how many refunds are open until the database answers: {}", away.getMessage());
+                LOG.warn("backlog metrics are unavailable until the database responds: {}", unavailable.getMessage());
             }
         }
     }
@@ -94,14 +94,14 @@ class BacklogGauges {
                 .toList();
     }
 
-    // What waits for a person is not the machine's delay; it has numbers of its own.
+    // Refunds in review wait for an operator, and have their own gauge.
     private static Map<String, Long> oldestAges(List<Jobs> open) {
         return open.stream()
                 .filter(jobs -> jobs.state() != RefundState.MANUAL_REVIEW)
                 .collect(Collectors.toMap(Jobs::provider, jobs -> jobs.oldest().toSeconds(), Math::max));
     }
 
-    // A reason that nobody has is zero and not missing: alerts and pictures then know that all is well.
+    // Reports zero for unused reasons, so that alerts and dashboards see a value instead of a gap.
     private static Map<String, Long> withEveryReason(Map<String, Long> reviews) {
         Map<String, Long> every =
                 Arrays.stream(ReviewReason.values()).collect(Collectors.toMap(ReviewReason::word, reason -> 0L));

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Counts what the store tells. What each number is stands in {@code docs/metrics.md}. Thread-safe. */
+/** Turns the store's metric events into the meters listed in {@code docs/metrics.md}. Thread-safe. */
 @Component
 class RefundMetrics implements MetricListener {
 
@@ -41,7 +41,7 @@ class RefundMetrics implements MetricListener {
     RefundMetrics(MeterRegistry registry) {
         this.registry = registry;
         this.lookupShares = new LookupShares(registry);
-        // Alerts ask whether these grew. Prometheus sees no growth in a counter that begins at one.
+        // Alerts fire on an increase, and Prometheus sees none in a counter that first appears at one.
         startAtZero("refund.requests", "answer", RefusalCode.DAILY_LIMIT_EXCEEDED.word());
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_MISSING.word());
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
@@ -60,12 +60,12 @@ class RefundMetrics implements MetricListener {
     }
 
     @Override
-    public void hear(MetricEvent news) {
-        switch (news) {
-            case MetricEvent.RefundRequested asked -> onAsked(asked.answer());
+    public void hear(MetricEvent event) {
+        switch (event) {
+            case MetricEvent.RefundRequested asked -> onRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
                 count("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.CallRequested call -> onCallAsked(call.answer());
+            case MetricEvent.CallRequested call -> onBeginCall(call.answer());
             case MetricEvent.Called call -> onCalled(call);
             case MetricEvent.WriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
@@ -82,8 +82,8 @@ class RefundMetrics implements MetricListener {
         }
     }
 
-    // Repeats are not counted.
-    private void onAsked(AcceptAnswer answer) {
+    // Repeated requests are not counted.
+    private void onRequest(AcceptAnswer answer) {
         switch (answer) {
             case AcceptAnswer.Accepted a -> count("refund.requests", "answer", "accepted");
             case AcceptAnswer.AlreadyAccepted a -> {}
@@ -93,7 +93,7 @@ class RefundMetrics implements MetricListener {
         }
     }
 
-    private void onCallAsked(BeginAnswer answer) {
+    private void onBeginCall(BeginAnswer answer) {
         if (!(answer instanceof BeginAnswer.Refused refused)) {
             return;
         }
@@ -124,7 +124,7 @@ class RefundMetrics implements MetricListener {
                     .register(registry)
                     .record(moved.sinceAccepted());
         } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // Most keys expire while nobody can send or look up; then it is the decision that finds them too old.
+            // Most keys expire during an outage. The policy then detects that, not begin-call.
             count("refund.key.expired");
         }
     }
@@ -133,7 +133,7 @@ class RefundMetrics implements MetricListener {
         registry.counter(name, tags).increment();
     }
 
-    /** How much of what a provider is asked are look-ups, over the last five minutes of this process. Thread-safe. */
+    /** The share of look-ups among this process's calls to each provider in the last five minutes. Thread-safe. */
     private static final class LookupShares {
 
         private final Map<String, Share> shares = new ConcurrentHashMap<>();
@@ -144,12 +144,12 @@ class RefundMetrics implements MetricListener {
         }
 
         void count(String provider, boolean isLookup) {
-            Share share = shares.computeIfAbsent(provider, this::shown);
+            Share share = shares.computeIfAbsent(provider, this::register);
             share.calls().record(1);
             share.lookups().record(isLookup ? 1 : 0);
         }
 
-        private Share shown(String provider) {
+        private Share register(String provider) {
             Share share = new Share(lastMinutes(), lastMinutes());
             Gauge.builder("refund.provider.lookup.share", share, Share::value)
                     .tag("provider", provider)
@@ -163,7 +163,7 @@ class RefundMetrics implements MetricListener {
 
         private record Share(TimeWindowSum calls, TimeWindowSum lookups) {
 
-            /** From 0 to 1; not a number while nobody calls. */
+            /** From 0 to 1; NaN if there were no calls. */
             double value() {
                 return lookups.poll() / calls.poll();
             }

@@ -1,4 +1,4 @@
-/** The numbers, for whoever watches this. */
+/** Publishes the Prometheus metrics. */
 @NullMarked
 package dev.refundfence.app.metrics;
 

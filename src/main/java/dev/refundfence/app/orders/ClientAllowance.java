@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * So many calls a second for each client, and twice as many at once: one that runs wild holds up no other. Counted by this instance alone.
- * Thread-safe.
+ * Limits each caller's requests per second on this instance, with bursts of twice that size, so that one caller cannot
+ * slow down the others. Thread-safe.
  */
 final class ClientAllowance implements ClientRateLimit {
 
@@ -35,13 +35,13 @@ final class ClientAllowance implements ClientRateLimit {
     public void spend(String client) {
         Bucket bucket = buckets.get(client);
         if (bucket == null) {
-            throw new IllegalArgumentException("client " + client + " has no allowance: settings and secrets differ");
+            throw new IllegalArgumentException("client " + client + " has a secret but no request limit");
         }
         ConsumptionProbe spent = bucket.tryConsumeAndReturnRemaining(1);
         if (!spent.isConsumed()) {
             throw new ProblemException(
                     OrderProblem.RATE_LIMITED,
-                    "this client calls too often; wait for as long as Retry-After says, then send the same request again",
+                    "this client sends too many requests; wait for as long as Retry-After says, then send the same request again",
                     Duration.ofNanos(spent.getNanosToWaitForRefill()));
         }
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to a refund, as its caller sees it: oldest first, without the names and words of our people and machines, and without what
- * providers wrote in full.
+ * A refund's history for its caller, oldest first. It omits operator and worker names, operators' notes and providers'
+ * raw replies.
  */
 record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<Observation> observations) {
 
@@ -24,7 +24,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             @Nullable Instant endedAt,
             @Nullable String endedAs) {}
 
-    /** Something that was heard about the refund. */
+    /** One stored piece of evidence. */
     record Observation(
             String kind,
             @Nullable Long attempt,
@@ -36,11 +36,11 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             boolean verified,
             Instant heardAt) {}
 
-    static HistoryAnswer of(RefundDetails file) {
+    static HistoryAnswer of(RefundDetails details) {
         return new HistoryAnswer(
-                file.transitions().stream().map(HistoryAnswer::transition).toList(),
-                file.claims().stream().map(HistoryAnswer::attempt).toList(),
-                file.evidence().stream().map(HistoryAnswer::observation).toList());
+                details.transitions().stream().map(HistoryAnswer::transition).toList(),
+                details.claims().stream().map(HistoryAnswer::attempt).toList(),
+                details.evidence().stream().map(HistoryAnswer::observation).toList());
     }
 
     private static Transition transition(RefundDetails.Transition change) {
@@ -58,16 +58,16 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
                 claim.endedAs());
     }
 
-    private static Observation observation(RefundDetails.Observation heard) {
+    private static Observation observation(RefundDetails.Observation row) {
         return new Observation(
-                heard.kind(),
-                heard.attempt(),
-                heard.outcome(),
-                heard.providerRefundId(),
-                heard.statusWord(),
-                heard.amountMinor(),
-                heard.currency(),
-                heard.verified(),
-                heard.heardAt());
+                row.kind(),
+                row.attempt(),
+                row.outcome(),
+                row.providerRefundId(),
+                row.statusWord(),
+                row.amountMinor(),
+                row.currency(),
+                row.verified(),
+                row.heardAt());
     }
 }

@@ -15,32 +15,32 @@ import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.Objects;
 
 /**
- * Takes refunds in and takes them back. MySQL decides and is all that is waited for; the workflow is told behind the answer, and where it cannot be,
- * the sweep tells it. Every method throws a {@link ProblemException} for what is refused. Thread-safe.
+ * Accepts and cancels refunds. The response waits only for MySQL; the workflow is started or woken in the background,
+ * or by the sweep if that fails. Refusals throw {@link ProblemException}. Thread-safe.
  */
 final class Intake {
 
-    private final RefundIntake acceptances;
-    private final Cancellations cancels;
+    private final RefundIntake intake;
+    private final Cancellations cancellations;
     private final RefundQueries refunds;
-    private final WorkflowWaker waking;
+    private final WorkflowWaker waker;
 
-    Intake(RefundIntake acceptances, Cancellations cancels, RefundQueries refunds, WorkflowWaker waking) {
-        this.acceptances = acceptances;
-        this.cancels = cancels;
+    Intake(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, WorkflowWaker waker) {
+        this.intake = intake;
+        this.cancellations = cancellations;
         this.refunds = refunds;
-        this.waking = waking;
+        this.waker = waker;
     }
 
-    /** Stores the refund, or answers what is stored under its key. */
+    /** Stores the refund, or returns the one already stored under its key. */
     RefundAnswer accept(RefundOrder order) {
         RefundRequest request = switch (RefundOrders.parse(order)) {
             case RefundOrders.Parsed fine -> fine.request();
             case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
-        return switch (acceptances.accept(request)) {
+        return switch (intake.accept(request)) {
             case AcceptAnswer.Accepted accepted -> {
-                waking.start(request);
+                waker.start(request);
                 yield RefundAnswer.accepted(request.key(), accepted);
             }
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
@@ -53,16 +53,16 @@ final class Intake {
         };
     }
 
-    /** Takes the refund back, if no send of it was ever begun. */
+    /** Cancels the refund unless a send has begun. */
     RefundAnswer cancel(RefundKey key) {
-        return switch (cancels.cancel(key)) {
+        return switch (cancellations.cancel(key)) {
             case CancelAnswer.Cancelled cancelled -> {
-                waking.wake(key);
+                waker.wake(key);
                 yield answer(key, false);
             }
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
-                        OrderProblem.ALREADY_BEGUN, "it was sent to its provider once, and takes its course now");
+                        OrderProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
             case CancelAnswer.Closed closed ->
                 throw new ProblemException(
                         OrderProblem.ALREADY_CLOSED,
@@ -70,7 +70,7 @@ final class Intake {
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         OrderProblem.IN_PROGRESS,
-                        "somebody is at work on it; ask again, and it is cancelled or was sent",
+                        "a worker is processing it; try again after Retry-After",
                         busy.retryAfter());
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What the OpenAPI document says of the intake's calls. */
+/** Describes the intake's operations for the OpenAPI document. */
 final class OrderCalls {
 
     private static final Map<String, String> ANSWERED = Map.of("200", "Answered");
@@ -53,11 +53,11 @@ final class OrderCalls {
     static final List<DocumentedCall> ALL = List.of(
             new DocumentedCall(
                     "PaymentsController.register",
-                    "Register a payment that was captured; the same again answers how it stands",
+                    "Register a captured payment; repeating the request returns its current state",
                     new PaymentsController.PaymentBody("ledger", null, "wallet-7/order-1001", 4500, "TWD"),
                     false,
                     PAYMENT,
-                    Map.of("200", "Was there", "201", "Registered"),
+                    Map.of("200", "Already registered", "201", "Registered"),
                     codes(
                             OrderProblem.PROVIDER_UNKNOWN,
                             OrderProblem.CURRENCY_INVALID,
@@ -65,7 +65,7 @@ final class OrderCalls {
                             OrderProblem.PAYMENT_CONFLICT)),
             new DocumentedCall(
                     "PaymentsController.show",
-                    "Look a payment up, with its balance and its newest refunds",
+                    "Get a payment with its balance and its newest refunds",
                     null,
                     false,
                     PAYMENT,
@@ -73,7 +73,7 @@ final class OrderCalls {
                     codes(CallProblem.NOT_FOUND)),
             new DocumentedCall(
                     "PaymentsController.dispute",
-                    "Say that a payment is disputed, or no longer: while it is, nothing of it is refunded",
+                    "Set or clear a payment's dispute; a disputed payment is not refunded",
                     new PaymentsController.DisputeBody(true),
                     false,
                     PAYMENT,
@@ -81,11 +81,11 @@ final class OrderCalls {
                     codes(CallProblem.NOT_FOUND)),
             new DocumentedCall(
                     "RefundsController.ask",
-                    "Ask for a refund, once for each Idempotency-Key and as often as you like",
+                    "Request a refund; safe to repeat with the same Idempotency-Key",
                     new RefundsController.RefundBody("pay-1001", 1500, "TWD", "damaged on arrival", null, null),
                     true,
                     REFUND,
-                    Map.of("200", "Was asked for before", "201", "Accepted"),
+                    Map.of("200", "Already accepted", "201", "Accepted"),
                     codes(
                             OrderProblem.OPERATION_KEY_CONFLICT,
                             OrderProblem.PAYMENT_UNKNOWN,
@@ -97,7 +97,7 @@ final class OrderCalls {
                             OrderProblem.DAILY_LIMIT_EXCEEDED)),
             new DocumentedCall(
                     "RefundsController.show",
-                    "Look a refund up",
+                    "Get a refund",
                     null,
                     false,
                     REFUND,
@@ -105,7 +105,7 @@ final class OrderCalls {
                     codes(CallProblem.NOT_FOUND)),
             new DocumentedCall(
                     "RefundsController.history",
-                    "What happened to a refund: its states, its calls, and what was heard",
+                    "Get a refund's state changes, provider calls and evidence",
                     null,
                     false,
                     HISTORY,
@@ -121,7 +121,7 @@ final class OrderCalls {
                     codes()),
             new DocumentedCall(
                     "RefundsController.cancel",
-                    "Take a refund back that was never sent",
+                    "Cancel a refund that was never sent",
                     null,
                     false,
                     REFUND,

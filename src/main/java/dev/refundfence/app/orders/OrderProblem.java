@@ -5,7 +5,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.RefusalCode;
 
-/** What the intake refuses beside what any signed call may meet, in the order in which it is checked. */
+/** The problem codes specific to the intake, in the order in which they are checked. */
 enum OrderProblem implements ProblemCode {
     RATE_LIMITED(429, "Too many requests"),
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
@@ -32,7 +32,7 @@ enum OrderProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** The refusal of a refund: the words are the same at every door. */
+    /** The refusal of a refund. The codes are the same over HTTP and through Temporal. */
     static ProblemException of(RefusalCode code, String message) {
         return new ProblemException(valueOf(code.name()), message);
     }

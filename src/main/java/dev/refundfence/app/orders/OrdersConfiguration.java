@@ -31,12 +31,15 @@ import org.springframework.web.accept.HeaderContentNegotiationStrategy;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Who may call the intake, and what it is made of. */
+/** Wires the intake and the authentication of its callers. */
 @Configuration(proxyBeanMethods = false)
 @Import(ErrorPage.class)
 class OrdersConfiguration implements WebMvcConfigurer {
 
-    /** Answers are JSON whatever a client accepts: a refusal would come after the refund was stored. Only the metrics have several formats. */
+    /**
+     * Always responds with JSON, because a 406 would come after the refund was stored. Only the actuator negotiates the
+     * format.
+     */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
         negotiation.strategies(List.of(request -> ((HttpServletRequest) request.getNativeRequest())
@@ -51,7 +54,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
-            // The faults were told at the start, all at once.
+            // The secrets were validated at start-up.
             secrets.put(scope, ClientSecrets.read("refunds.clients", scope, client.secrets(), new ArrayList<>()));
             perSecond.put(scope, client.requestsPerSecond());
         });
@@ -63,8 +66,8 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    Intake intake(RefundIntake acceptances, Cancellations cancels, RefundQueries refunds, WorkflowWaker waking) {
-        return new Intake(acceptances, cancels, refunds, waking);
+    Intake intake(RefundIntake intake, Cancellations cancellations, RefundQueries refunds, WorkflowWaker waker) {
+        return new Intake(intake, cancellations, refunds, waker);
     }
 
     @Bean

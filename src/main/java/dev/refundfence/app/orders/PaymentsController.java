@@ -27,21 +27,21 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What was captured and may be refunded. What a payment is never changes; whether it is disputed may. */
+/** Registers and shows captured payments. A payment is immutable except for its dispute flag. */
 @RestController
 @RequestMapping("/v1/payments/{paymentId}")
 class PaymentsController {
 
-    /** How many of a payment's refunds are shown with it; all of them are in the list of refunds. */
+    /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
     static final int REFUNDS = 100;
 
-    private final RequestReader calls;
+    private final RequestReader requests;
     private final Registrations registrations;
     private final Payments payments;
     private final RefundQueries refunds;
 
-    PaymentsController(RequestReader calls, Registrations registrations, Payments payments, RefundQueries refunds) {
-        this.calls = calls;
+    PaymentsController(RequestReader requests, Registrations registrations, Payments payments, RefundQueries refunds) {
+        this.requests = requests;
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
@@ -55,12 +55,12 @@ class PaymentsController {
             long capturedMinor,
             String currency) {}
 
-    /** The body of a dispute, or of its end. */
+    /** The body that sets or clears a dispute. */
     record DisputeBody(boolean disputed) {}
 
     @PutMapping
     ResponseEntity<PaymentAnswer> register(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Call<PaymentBody> call = calls.read(request, PaymentBody.class);
+        RequestReader.Call<PaymentBody> call = requests.read(request, PaymentBody.class);
         return switch (registrations.register(parsed(call.scope(), paymentId, call.body()))) {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment(), null));
@@ -73,13 +73,13 @@ class PaymentsController {
             case RegisterAnswer.Malformed m -> throw OrderProblem.of(m.code(), m.fault());
             case RegisterAnswer.ProviderUnknown p ->
                 throw OrderProblem.of(
-                        PaymentRefusal.PROVIDER_UNKNOWN, "provider: none of the name " + p.provider() + " is here");
+                        PaymentRefusal.PROVIDER_UNKNOWN, "provider: " + p.provider() + " is not configured");
         };
     }
 
     @PostMapping("/dispute")
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Call<DisputeBody> call = calls.read(request, DisputeBody.class);
+        RequestReader.Call<DisputeBody> call = requests.read(request, DisputeBody.class);
         Optional<StoredPayment> stored = payments.dispute(
                 new Scope(call.scope()), named(paymentId), call.body().disputed());
         return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)), null);
@@ -87,7 +87,7 @@ class PaymentsController {
 
     @GetMapping
     PaymentAnswer show(HttpServletRequest request, @PathVariable String paymentId) {
-        Scope scope = new Scope(calls.client(request));
+        Scope scope = new Scope(requests.client(request));
         StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
                 refunds
@@ -114,7 +114,7 @@ class PaymentsController {
         };
     }
 
-    // The database ignores blanks at the end, and would find what has another name.
+    // The database ignores trailing blanks, so an unvalidated id could match another payment.
     private static String named(String paymentId) {
         if (!OperationKey.isValid(paymentId)) {
             throw notFound(paymentId);
@@ -127,10 +127,10 @@ class PaymentsController {
     }
 
     /**
-     * A payment as its caller sees it, amounts in minor units.
+     * A payment as its caller sees it. Amounts are in minor units.
      *
-     * @param refundableMinor what may still be refunded
-     * @param refunds its newest refunds, {@link PaymentsController#REFUNDS} at most; left out where nobody asked for them
+     * @param refundableMinor the amount that can still be refunded
+     * @param refunds its newest refunds, at most {@link PaymentsController#REFUNDS}; only in the response to GET
      */
     record PaymentAnswer(
             String paymentId,

@@ -12,8 +12,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as its caller sees it. A field that says nothing is left out; {@code replayed} is always there. {@code movedMinor}: what really
- * moved, once it is booked.
+ * A refund as its caller sees it. Null fields are omitted. {@code movedMinor} is the amount that actually moved, once
+ * it is booked.
  */
 record RefundAnswer(
         String operationKey,
@@ -41,7 +41,7 @@ record RefundAnswer(
         boolean replayed,
         String workflowId) {
 
-    /** {@code replayed}: whether this answers a request that was taken before. */
+    /** {@code replayed}: whether the request repeats one that was already accepted. */
     static RefundAnswer of(RefundDetails.Refund refund, boolean replayed) {
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundAnswer(
@@ -71,7 +71,7 @@ record RefundAnswer(
                 WorkflowIds.of(new RefundKey(new Scope(refund.scope()), new OperationKey(refund.operationKey()))));
     }
 
-    /** From the values that acceptance has just written. */
+    /** Builds the response from the values that were just stored, without reading the row. */
     static RefundAnswer accepted(RefundKey key, AcceptAnswer.Accepted accepted) {
         RefundStatus refund = accepted.refund();
         return new RefundAnswer(

@@ -29,22 +29,22 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Refunds, asked for once and as often as anybody likes. A caller sees its own and no others. */
+/** The refund API. Requests are idempotent, and a caller sees only its own refunds. */
 @RestController
 @RequestMapping("/v1/refunds")
 class RefundsController {
 
-    private final RequestReader calls;
+    private final RequestReader requests;
     private final Intake intake;
     private final RefundQueries refunds;
 
-    RefundsController(RequestReader calls, Intake intake, RefundQueries refunds) {
-        this.calls = calls;
+    RefundsController(RequestReader requests, Intake intake, RefundQueries refunds) {
+        this.requests = requests;
         this.intake = intake;
         this.refunds = refunds;
     }
 
-    /** The body of a request for a refund; its key stands in the header {@code Idempotency-Key}. */
+    /** The body of a refund request. The operation key is in the {@code Idempotency-Key} header. */
     record RefundBody(
             String paymentId,
             long amountMinor,
@@ -55,7 +55,7 @@ class RefundsController {
 
     @PostMapping
     ResponseEntity<RefundAnswer> ask(HttpServletRequest request) {
-        RequestReader.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
+        RequestReader.KeyedCall<RefundBody> call = requests.readKeyed(request, RefundBody.class);
         RefundAnswer answer = intake.accept(order(call));
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
@@ -63,17 +63,20 @@ class RefundsController {
 
     @GetMapping("/{operationKey}")
     RefundAnswer show(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundKey key = key(calls.client(request), operationKey);
+        RefundKey key = key(requests.client(request), operationKey);
         return RefundAnswer.of(found(refunds.find(key), operationKey), false);
     }
 
     @GetMapping("/{operationKey}/history")
     HistoryAnswer history(HttpServletRequest request, @PathVariable String operationKey) {
-        RefundDetails file = refunds.details(key(calls.client(request), operationKey));
-        return HistoryAnswer.of(found(file, operationKey));
+        RefundDetails details = refunds.details(key(requests.client(request), operationKey));
+        return HistoryAnswer.of(found(details, operationKey));
     }
 
-    /** Only by the constructor. Spring would also treat {@code state[0]} as a property path, and fail before the query is checked. */
+    /**
+     * Binds by constructor only. Otherwise Spring treats {@code state[0]} as a property path and fails before the query
+     * is validated.
+     */
     @InitBinder
     void bindQuery(WebDataBinder binder) {
         binder.setDeclarativeBinding(true);
@@ -81,7 +84,7 @@ class RefundsController {
 
     @GetMapping
     PageAnswer list(HttpServletRequest request, @ParameterObject RefundFilter filter) {
-        RefundQueries.Listing found = refunds.list(filter.page(new Scope(calls.client(request))));
+        RefundQueries.Listing found = refunds.list(filter.page(new Scope(requests.client(request))));
         return new PageAnswer(
                 found.items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
@@ -91,7 +94,7 @@ class RefundsController {
 
     @PostMapping("/{operationKey}/cancel")
     RefundAnswer cancel(HttpServletRequest request, @PathVariable String operationKey) {
-        return intake.cancel(key(calls.client(request), operationKey));
+        return intake.cancel(key(requests.client(request), operationKey));
     }
 
     private static RefundOrder order(RequestReader.KeyedCall<RefundBody> call) {
@@ -128,7 +131,7 @@ class RefundsController {
     /** A page of refunds, newest first. {@code nextCursor} is left out on the last one. */
     record PageAnswer(List<RefundAnswer> items, @Nullable String nextCursor) {}
 
-    /** The query of a list of refunds, as it came. */
+    /** The raw query parameters of the refund list. */
     record RefundFilter(
             @Nullable String state,
             @BindParam("payment_id") @Nullable String paymentId,
@@ -140,7 +143,7 @@ class RefundsController {
 
         private static final int USUAL_PAGE = 100;
 
-        /** What is asked for, in the name of this caller. */
+        /** Validates the parameters and returns the query for this caller. */
         RefundQueries.Page page(Scope scope) {
             return new RefundQueries.Page(
                     scope,

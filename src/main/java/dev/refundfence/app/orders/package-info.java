@@ -1,4 +1,4 @@
-/** The refund intake over HTTP: callers register payments, ask for refunds, and look at their own. */
+/** The HTTP intake, where callers register payments and request, read and cancel refunds. */
 @NullMarked
 package dev.refundfence.app.orders;
 

@@ -16,21 +16,21 @@ import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Runs the relay in every instance. Without a receiver nothing is sent, and old events are forgotten all the same. */
+/** Runs the relay in every instance. Without a receiver nothing is sent, but old events are still pruned. */
 @Configuration(proxyBeanMethods = false)
 class RelayConfiguration {
 
     @Bean
     Relays relays(RefundsProperties properties, Outbox outbox) {
-        WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
+        WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
         return new Relays(
                 properties.events().webhook().receiver().stream()
-                        .map(receiver -> new Relay("refunds", receiver, new OutboxSource(outbox), courier))
+                        .map(receiver -> new Relay("refunds", receiver, new OutboxSource(outbox), sender))
                         .toList(),
                 outbox::prune);
     }
 
-    /** The outbox, as a relay knows it. */
+    /** Adapts the outbox to the relay's interface. */
     record OutboxSource(Outbox outbox) implements EventSource {
 
         @Override
@@ -47,13 +47,13 @@ class RelayConfiguration {
         }
 
         @Override
-        public void later(DueEvent event, String trouble, Duration delay) {
-            outbox.later(new Outbox.Try(event.id(), event.tries()), trouble, delay);
+        public void later(DueEvent event, String error, Duration delay) {
+            outbox.later(new Outbox.Try(event.id(), event.tries()), error, delay);
         }
 
         @Override
-        public void dead(DueEvent event, String trouble) {
-            outbox.dead(new Outbox.Try(event.id(), event.tries()), trouble);
+        public void dead(DueEvent event, String error) {
+            outbox.dead(new Outbox.Try(event.id(), event.tries()), error);
         }
 
         @Override

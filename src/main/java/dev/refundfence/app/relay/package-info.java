@@ -1,4 +1,4 @@
-/** Tells the receiver of events what happened to refunds. */
+/** Delivers refund events from the outbox to the configured receiver. */
 @NullMarked
 package dev.refundfence.app.relay;
 

@@ -28,8 +28,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Proposes and approves for many refunds in one request. Each goes through the {@link ReviewService} in a transaction of its own, so it is fenced as
- * a single one is, and one that is refused does not hold up the others.
+ * Proposes and approves resolutions for many refunds in one request. Each goes through {@link ReviewService} in its own
+ * transaction, so it is fenced like a single one, and a refusal does not stop the others.
  */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -38,20 +38,23 @@ class BulkController {
     private static final Logger LOG = LoggerFactory.getLogger(BulkController.class);
 
     private final Reviews reviews;
-    private final ReviewService desk;
+    private final ReviewService service;
 
-    BulkController(Reviews reviews, ReviewService desk) {
+    BulkController(Reviews reviews, ReviewService service) {
         this.reviews = reviews;
-        this.desk = desk.forBulk();
+        this.service = service.forBulk();
     }
 
-    /** An approval never selects by a filter: that could match a proposal which the approver has not seen. */
+    /** Approvals list their proposals. A filter could match one that the approver has not seen. */
     record ApprovalsBody(List<Approval> proposals) {}
 
     /** {@code effect}: as it was shown with the proposal. */
     record Approval(long id, String effect) {}
 
-    /** What became of one refund. {@code status}: as in {@link ReviewService.Outcome}, or {@code refused} with the problem's code and detail. */
+    /**
+     * The result for one refund. {@code status} is as in {@link ReviewService.Outcome}, or {@code refused} with the
+     * problem's code and detail.
+     */
     record Result(
             String scope,
             String operationKey,
@@ -70,7 +73,7 @@ class BulkController {
                     target.scope(),
                     target.operationKey(),
                     null,
-                    () -> desk.resolve(
+                    () -> service.resolve(
                             ReviewController.key(target.scope(), target.operationKey()),
                             body.about(target),
                             operator.getName())));
@@ -81,7 +84,7 @@ class BulkController {
     @GetMapping("/resolutions")
     String show(@RequestParam(defaultValue = "") String ids) {
         if (!ids.matches("[0-9,]+")) {
-            throw OperatorPage.wrong("ids must be the ids of proposals, with commas between");
+            throw OperatorPage.invalid("ids must be the ids of proposals, with commas between");
         }
         List<Long> wanted = Stream.of(ids.split(",", -1))
                 .map(id -> OperatorPage.number("each of ids", id))
@@ -103,12 +106,12 @@ class BulkController {
                     proposals.get(i).scope(),
                     proposals.get(i).operationKey(),
                     approval.id(),
-                    () -> desk.approve(approval.id(), approval.effect(), operator.getName())));
+                    () -> service.approve(approval.id(), approval.effect(), operator.getName())));
         }
         return OperatorJson.write(Map.of("items", results));
     }
 
-    /** One for each id, in the same order. */
+    /** Returns one proposal per id, in the same order. */
     private List<ProposalSummary> find(List<Long> ids) {
         Map<Long, ProposalSummary> found =
                 reviews.proposals(ids).stream().collect(Collectors.toMap(ProposalSummary::id, proposal -> proposal));
@@ -152,7 +155,7 @@ class BulkController {
             @Nullable String provider,
             @Nullable String cursor) {
 
-        /** What differs from refund to refund; as in {@link ResolutionBody}. */
+        /** The fields of {@link ResolutionBody} that differ between refunds. */
         record Target(
                 String scope,
                 String operationKey,
@@ -166,7 +169,7 @@ class BulkController {
             }
         }
 
-        /** The selected refunds. A fault anywhere in the body is refused here, before anything is stored. */
+        /** Validates the whole body before anything is stored, and returns the selected refunds. */
         OperatorPage<Target> select(Reviews reviews) {
             if (refunds == null ? reviewReason == null : reviewReason != null || provider != null || cursor != null) {
                 throw StrictJson.invalid("give either refunds, or review_reason with an optional provider and cursor");
@@ -175,7 +178,7 @@ class BulkController {
                 checked("refunds", refunds).forEach(this::check);
                 return new OperatorPage<>(refunds, null);
             }
-            // The decision must be well formed even where no review matches.
+            // Validate the decision even if no review matches.
             check(new Target("", "", 0, null, null, null));
             OperatorPage<OpenReview> page = OperatorPage.of(
                     reviews.open(

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Events that did not arrive at their receiver, and sending dead ones once more. */
+/** Lists undelivered events and redrives dead ones. */
 @RestController
 @RequestMapping(path = "/operator/v1/events", produces = MediaType.APPLICATION_JSON_VALUE)
 class EventsController {
@@ -33,7 +33,7 @@ class EventsController {
         this.events = events;
     }
 
-    /** {@code passedOver}: so many are not dead, or not there. */
+    /** {@code passedOver} counts the events that are unknown or not dead. */
     record Redriven(int redriven, int passedOver) {}
 
     @GetMapping
@@ -41,13 +41,13 @@ class EventsController {
             @RequestParam(defaultValue = "dead") String state,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int most = OperatorPage.limit(limit);
+        int pageSize = OperatorPage.limit(limit);
         List<UndeliveredEvent> items = switch (state) {
-            case "dead" -> events.dead(OperatorPage.mark(cursor), most);
-            case "waiting" -> events.waiting(OperatorPage.mark(cursor), most);
-            default -> throw OperatorPage.wrong("state must be dead or waiting");
+            case "dead" -> events.dead(OperatorPage.mark(cursor), pageSize);
+            case "waiting" -> events.waiting(OperatorPage.mark(cursor), pageSize);
+            default -> throw OperatorPage.invalid("state must be dead or waiting");
         };
-        return OperatorJson.write(OperatorPage.of(items, most, last -> OperatorPage.cursor(place(last))));
+        return OperatorJson.write(OperatorPage.of(items, pageSize, last -> OperatorPage.cursor(place(last))));
     }
 
     @PostMapping("/redrive")
@@ -55,27 +55,27 @@ class EventsController {
         RedriveBody body = RequestReader.readBody(request, RedriveBody.class);
         List<String> wanted = body.events();
         int redriven = events.redrive(wanted, operator.getName(), body.why());
-        LOG.info("{} of {} events are sent once more, as {} wants", redriven, wanted.size(), operator.getName());
+        LOG.info("{} of {} events were redriven by {}", redriven, wanted.size(), operator.getName());
         return OperatorJson.write(new Redriven(redriven, wanted.size() - redriven));
     }
 
     private static PageCursor place(UndeliveredEvent event) {
         Instant time = event.deadAt() == null ? event.nextTryAt() : event.deadAt();
-        return new PageCursor(Objects.requireNonNull(time, "what did not arrive is dead or due"), event.id());
+        return new PageCursor(Objects.requireNonNull(time, "an undelivered event is dead or due"), event.id());
     }
 
-    /** Which dead events are to be sent once more, and why. */
+    /** The dead events to send again, and the reason. */
     record RedriveBody(
             @Nullable List<@Nullable String> eventIds,
             @Nullable String reason) {
 
-        static final int MOST_EVENTS = 500;
+        static final int MAX_EVENTS = 500;
 
         List<String> events() {
-            if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MOST_EVENTS) {
-                throw StrictJson.invalid("event_ids must be 1 to " + MOST_EVENTS + " ids of events");
+            if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MAX_EVENTS) {
+                throw StrictJson.invalid("event_ids must be 1 to " + MAX_EVENTS + " ids of events");
             }
-            // One that is null is no event's, like any other that is not there.
+            // A null id is skipped like any unknown id.
             return eventIds.stream().filter(Objects::nonNull).toList();
         }
 

@@ -26,21 +26,22 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 
 /**
- * Checks operators' passwords. A bcrypt hash takes 70 ms or more and anybody can ask for one, so hashes run one at a time on a thread of
- * their own, and failed logins are limited by address and by name. Each instance counts for itself. Thread-safe.
+ * Checks operators' passwords. A bcrypt hash takes 70 ms or more and any request can trigger one, so hashes run one at
+ * a time on their own thread, and failed logins are limited by address and by name. The limits are per instance.
+ * Thread-safe.
  */
 final class Logins implements AutoCloseable {
 
-    /** Failed logins a minute. */
+    /** Failed logins per minute. */
     static final int PER_ADDRESS = 20;
 
-    /** Failed logins a minute. It does not stop an operator who has logged in from the same address before. */
+    /** Failed logins per minute. Does not block an operator who has logged in from the same address before. */
     static final int PER_NAME = 10;
 
     /** Logins that may wait for the hashing thread. */
     static final int QUEUE = 8;
 
-    /** By then both limits allow one more try. */
+    /** After this time both limits allow one more try. */
     static final Duration RETRY_AFTER = Duration.ofMinutes(1).dividedBy(PER_NAME);
 
     private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
@@ -66,7 +67,7 @@ final class Logins implements AutoCloseable {
             .expireAfterAccess(Duration.ofMinutes(2))
             .build();
 
-    // By address and name, the digest of the password that was right: HTTP Basic sends it with every request.
+    // Digests of verified passwords, by address and name, because HTTP Basic sends the password with every request.
     private final Cache<String, String> verified = Caffeine.newBuilder()
             .maximumSize(1_000)
             .expireAfterWrite(Duration.ofHours(12))
@@ -81,7 +82,7 @@ final class Logins implements AutoCloseable {
         }
     }
 
-    /** {@code bcrypt}: whether a password, the first argument, has that hash. */
+    /** {@code bcrypt} tests a password (first argument) against a hash. */
     Logins(List<Operator> operators, BiPredicate<String, String> bcrypt, TimeMeter clock) {
         this.operators = operators.stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -92,7 +93,7 @@ final class Logins implements AutoCloseable {
     }
 
     /**
-     * The operator of that name, in any capitals.
+     * Returns the authenticated operator. Names are case-insensitive.
      *
      * @throws BadCredentialsException for an unknown name and a wrong password alike
      * @throws TooManyException if a limit is reached
@@ -101,7 +102,7 @@ final class Logins implements AutoCloseable {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
         String given = digest(PLAIN + password);
-        // A machine-made secret cannot be guessed, so no limit needs to lock its owner out.
+        // A generated secret cannot be guessed, so it bypasses the limits and its owner cannot be locked out.
         if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
         }
@@ -109,7 +110,7 @@ final class Logins implements AutoCloseable {
         Bucket byAddress = bucket(network(address), PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Before the comparison, which would otherwise answer any number of guesses.
+            // Take the token first, or the comparison would allow unlimited guesses.
             take(byAddress);
             if (given.equals(verified.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
@@ -119,7 +120,7 @@ final class Logins implements AutoCloseable {
             take(byName);
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
-            // Not what was typed: it may be a password in the wrong field.
+            // Never log the typed name: it may be a password in the wrong field.
             LOG.warn("login_failed: {}", operator == null ? "an unknown name" : operator.name());
             throw new BadCredentialsException("unknown name or wrong password");
         }
@@ -139,34 +140,37 @@ final class Logins implements AutoCloseable {
         }
     }
 
-    /** Every failure takes the work of the costliest hash, so its time does not tell whether the name exists. */
+    /** Every failure costs as much as the costliest hash, so timing does not reveal whether the name exists. */
     private boolean matches(@Nullable Operator operator, String password) {
         if (operator == null || cost(operator) == 0) {
-            hashInVain(password, highestCost);
+            dummyHash(password, highestCost);
             return false;
         }
         if (bcrypt.test(password, operator.password().substring(BCRYPT.length()))) {
             return true;
         }
-        // Each step of the cost doubles the work, so these add up to what is missing.
+        // Each cost step doubles the work, so these hashes add up to the difference.
         for (int cost = cost(operator); cost < highestCost; cost++) {
-            hashInVain(password, cost);
+            dummyHash(password, cost);
         }
         return false;
     }
 
-    private void hashInVain(String password, int cost) {
+    private void dummyHash(String password, int cost) {
         var unused = bcrypt.test(password, "$2a$" + cost + "$" + ".".repeat(53));
     }
 
-    /** The 12 of <code>{bcrypt}$2y$12$…</code>; zero for a machine-made secret. */
+    /** The 12 of <code>{bcrypt}$2y$12$…</code>; zero for a generated secret. */
     private static int cost(Operator operator) {
         return operator.password().startsWith(BCRYPT)
                 ? Integer.parseInt(operator.password().split("\\$", -1)[2])
                 : 0;
     }
 
-    /** One IPv6 subscriber has a whole /64. {@code address}: as {@code InetAddress.getHostAddress} writes it. */
+    /**
+     * Reduces an IPv6 address to its /64, which one subscriber owns. Takes the format of {@code
+     * InetAddress.getHostAddress}.
+     */
     private static String network(String address) {
         return address.replaceFirst("^((?:\\p{XDigit}+:){4}).*", "$1");
     }
@@ -186,7 +190,7 @@ final class Logins implements AutoCloseable {
         }
     }
 
-    /** Salted, so the time that a comparison takes tells nothing of the text. */
+    /** Salted, so that comparison timing reveals nothing about the text. */
     private String digest(String text) {
         return Sha256.hex(salt + text);
     }

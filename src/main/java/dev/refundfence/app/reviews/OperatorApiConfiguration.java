@@ -42,7 +42,7 @@ import org.springframework.security.web.authentication.www.BasicAuthenticationFi
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Who gets to the desk, and as what. Everything outside of {@code /operator/v1} stays as it is. */
+/** Authentication and roles for {@code /operator/v1}. Other paths are not affected. */
 @Configuration(proxyBeanMethods = false)
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
@@ -52,9 +52,10 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    ReviewService desk(RefundsProperties properties, Reviews reviews, Resolutions resolutions, WorkflowWaker waking) {
+    ReviewService reviewService(
+            RefundsProperties properties, Reviews reviews, Resolutions resolutions, WorkflowWaker waker) {
         return new ReviewService(
-                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waking);
+                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waker);
     }
 
     @Bean
@@ -62,7 +63,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
     }
 
-    /** The principal is the name as it is configured, whatever capitals were typed: that name is what is recorded. */
+    /** The principal is the configured name, not the typed one, so records always have the same spelling. */
     @Bean
     AuthenticationManager operators(Logins logins) {
         return login -> {
@@ -74,14 +75,15 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    SecurityFilterChain deskDoor(HttpSecurity http, AuthenticationManager operators, RefundsProperties properties) {
+    SecurityFilterChain operatorSecurity(
+            HttpSecurity http, AuthenticationManager operators, RefundsProperties properties) {
         if (!properties.review().allowPlainHttp()) {
-            // Before the login, so that no browser asks its user for a password.
+            // Runs before the login, so that a browser does not prompt for a password.
             http.addFilterBefore(filter(RequestRules::encrypted), BasicAuthenticationFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
                 .authenticationManager(operators)
-                // Tokens need a session. The next two rules take their place.
+                // CSRF tokens need a session. The next two filters replace them.
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
                 .addFilterAfter(filter(RequestRules::changesAreJson), AuthorizationFilter.class)
@@ -151,8 +153,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     /**
-     * What every request to the desk must obey, whatever its route. A browser that has logged in adds the password to requests that other
-     * sites make (CSRF), so the password alone does not show that the operator wants it. Each rule answers null if it is obeyed.
+     * Rules for every operator request. A logged-in browser also sends the password with requests from other sites
+     * (CSRF), so the password alone does not prove the operator's intent. Each rule returns null if it is satisfied.
      */
     private static final class RequestRules {
 
@@ -163,7 +165,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
 
         static @Nullable Problem encrypted(HttpServletRequest request) {
             InetAddress from = address(request);
-            // Tomcat removes the header of a proxy that it trusts. With one left, the sender is elsewhere.
+            // Tomcat removes the header of a trusted proxy. If one is left, the sender is not local.
             boolean isForwarded =
                     request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
             return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
@@ -177,23 +179,24 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                     && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
                             .allMatch(own::equalsIgnoreCase);
-            return isOwn
-                    ? null
-                    : OperatorProblem.ORIGIN_FOREIGN.with("the desk takes no requests from pages of other sites");
+            return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.with("requests from pages of other sites are refused");
         }
 
-        /** For browsers that name no origin: no form can send this media type, and a script of another site must ask first. */
+        /**
+         * Covers browsers that send no origin: forms cannot send this media type, and cross-site scripts need a
+         * preflight.
+         */
         static @Nullable Problem changesAreJson(HttpServletRequest request) {
             return request.getMethod().equals("GET") || RequestReader.isJson(request.getContentType())
                     ? null
                     : CallProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
         }
 
-        /** Where the request comes from; null if a proxy's header names no IP address. Never asks DNS. */
+        /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
         static @Nullable InetAddress address(HttpServletRequest request) {
             String text = request.getRemoteAddr();
             try {
-                // In brackets only an IPv6 literal is taken, and ::ffff:a.b.c.d is read as IPv4.
+                // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
                 return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
             } catch (UnknownHostException noLiteral) {
                 return null;

@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the desk shows: names in snake case, and every field there, also one that says nothing. */
+/** Writes the operator API's JSON: snake-case names, with null fields included. */
 final class OperatorJson {
 
     private static final JsonMapper JSON = JsonMapper.builder()

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A page of what the desk lists, and how one is asked for. {@code nextCursor} is null on the last one. */
+/** One page of a list, and the parsing of paging parameters. {@code nextCursor} is null on the last page. */
 record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
 
-    /** {@code limit}: the longest page that was asked for; {@code cursor}: names the place of an item. */
+    /** {@code limit} is the requested page size; {@code cursor} returns an item's position. */
     static <T> OperatorPage<T> of(List<T> items, int limit, Function<T, String> cursor) {
         return new OperatorPage<>(items, items.size() < limit ? null : cursor.apply(items.getLast()));
     }
@@ -21,7 +21,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
     static int limit(String text) {
         long limit = number("limit", text);
         if (limit < 1 || limit > Reviews.LONGEST_PAGE) {
-            throw wrong("limit must be 1 to " + Reviews.LONGEST_PAGE);
+            throw invalid("limit must be 1 to " + Reviews.LONGEST_PAGE);
         }
         return (int) limit;
     }
@@ -30,7 +30,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException unreadable) {
-            throw wrong(name + " must be a whole number");
+            throw invalid(name + " must be a whole number");
         }
     }
 
@@ -38,7 +38,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         return place.since() + "_" + place.id();
     }
 
-    /** What {@link #cursor(Mark)} wrote; null for the first page. */
+    /** Parses the result of {@link #cursor(PageCursor)}; null for the first page. */
     static @Nullable PageCursor mark(@Nullable String cursor) {
         if (cursor == null) {
             return null;
@@ -47,11 +47,11 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         try {
             return new PageCursor(Instant.parse(parts[0]), number("cursor", parts.length < 2 ? "" : parts[1]));
         } catch (DateTimeException unreadable) {
-            throw wrong("cursor must be the next_cursor of the page before");
+            throw invalid("cursor must be the next_cursor of the page before");
         }
     }
 
-    static ProblemException wrong(String what) {
+    static ProblemException invalid(String what) {
         return new ProblemException(CallProblem.PARAMETER_INVALID, what);
     }
 }

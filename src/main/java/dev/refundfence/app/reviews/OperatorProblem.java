@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.http.ProblemCode;
 import java.util.Locale;
 
-/** What the desk refuses beside what any call may meet. The code is stable, the words are for people; docs/reviews.md lists them. */
+/** The problem codes specific to the operator API, listed in docs/reviews.md. Codes are stable; titles may change. */
 enum OperatorProblem implements ProblemCode {
     HTTPS_REQUIRED(403, "HTTPS required"),
     ORIGIN_FOREIGN(403, "Foreign origin"),
@@ -34,7 +34,7 @@ enum OperatorProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** What is wrong with a text that a person must give: {@code evidence} or {@code reason}. */
+    /** The problem for an invalid {@code evidence} or {@code reason} field. */
     static OperatorProblem of(String field, String fault) {
         return valueOf((field + "_" + fault).toUpperCase(Locale.ROOT));
     }

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How providers are switched: whether refunds are sent to them, and how many calls a second they get. */
+/** Shows and changes a provider's controls: pause and rate limit. */
 @RestController
 @RequestMapping(path = "/operator/v1/providers/{provider}", produces = MediaType.APPLICATION_JSON_VALUE)
 class ProvidersController {
@@ -32,19 +32,19 @@ class ProvidersController {
     private static final Logger LOG = LoggerFactory.getLogger(ProvidersController.class);
 
     private final Providers providers;
-    private final ProviderControls switches;
+    private final ProviderControls controls;
     private final ServerIdentity server;
-    private final RateLimits budgets;
+    private final RateLimits rateLimits;
 
-    ProvidersController(Providers providers, ProviderControls switches, ServerIdentity server, RateLimits budgets) {
+    ProvidersController(Providers providers, ProviderControls controls, ServerIdentity server, RateLimits rateLimits) {
         this.providers = providers;
-        this.switches = switches;
+        this.controls = controls;
         this.server = server;
-        this.budgets = budgets;
+        this.rateLimits = rateLimits;
     }
 
-    /** The account is the one that this instance is configured for; null where it does not know the provider any more. */
-    record Switched(
+    /** {@code account} comes from this instance's configuration; null if the provider is no longer configured. */
+    record ControlsResponse(
             String provider,
             boolean sendsPaused,
             @Nullable String pauseReason,
@@ -55,12 +55,12 @@ class ProvidersController {
 
     @GetMapping
     String show(@PathVariable String provider) {
-        return told(known(provider));
+        return toJson(known(provider));
     }
 
     @PutMapping
     String change(@PathVariable String provider, HttpServletRequest request, Authentication operator) {
-        SwitchBody body = RequestReader.readBody(request, SwitchBody.class);
+        ControlsBody body = RequestReader.readBody(request, ControlsBody.class);
         requireRole(operator, body);
         known(provider);
         ProviderControl.Change change = body.change();
@@ -68,26 +68,27 @@ class ProvidersController {
         if (body.isResume()) {
             settleServer(provider, body, by);
         }
-        ProviderControl changed = switches.change(provider, change, by);
-        budgets.hold(changed);
-        LOG.info("{} is switched by {}: {}", provider, by.who(), changed);
-        return told(changed);
+        ProviderControl changed = controls.change(provider, change, by);
+        rateLimits.apply(changed);
+        LOG.info("Controls of {} changed by {}: {}", provider, by.who(), changed);
+        return toJson(changed);
     }
 
-    // To stop is everybody's business; what lets more calls out than before is not one reviewer's alone.
-    private static void requireRole(Authentication operator, SwitchBody body) {
+    // A reviewer may pause. Anything that could allow more calls needs an approver.
+    private static void requireRole(Authentication operator, ControlsBody body) {
         boolean approves = operator.getAuthorities().stream().anyMatch(role -> "approver".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {
             throw new ProblemException(
-                    OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets budgets");
+                    OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets rate limits");
         }
     }
 
-    // Sends would not begin anyway. To adopt a server says that somebody knows what the failover lost.
-    private void settleServer(String provider, SwitchBody body, ProviderControl.By by) {
+    // On a new server, begin-call refuses sends anyway. Adopting it confirms that an operator has checked what the
+    // failover lost.
+    private void settleServer(String provider, ControlsBody body, ProviderControl.By by) {
         if (body.adoptsServer()) {
-            // Where it is no other one the operator alone knows why, and has paused sends.
-            if (!server.isNew() && !switches.of(provider).sendsPaused()) {
+            // A restore on the same server cannot be detected, so the operator must have paused sends first.
+            if (!server.isNew() && !controls.of(provider).sendsPaused()) {
                 throw StrictJson.invalid("new_database: sends go on, and the database is on the server that we know;"
                         + " if an older state was restored, pause sends first");
             }
@@ -100,9 +101,9 @@ class ProvidersController {
         }
     }
 
-    // One that is not configured any more can still be paused, which only a resume ends.
+    // A provider that is no longer configured may still be paused, and must remain resumable.
     private ProviderControl known(String provider) {
-        ProviderControl now = switches.of(provider);
+        ProviderControl now = controls.of(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(
                     CallProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
@@ -110,34 +111,34 @@ class ProvidersController {
         return now;
     }
 
-    private String told(ProviderControl now) {
+    private String toJson(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
-        return OperatorJson.write(new Switched(
+        return OperatorJson.write(new ControlsResponse(
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
-                budgets.of(now),
+                rateLimits.of(now),
                 gateway == null ? null : gateway.account(),
                 now.changedBy(),
                 now.changedAt()));
     }
 
-    /** What is to be switched for a provider, and why. {@code newDatabase}: the resume takes the database's new server for good. */
-    record SwitchBody(
+    /** The controls to change, and the reason. With {@code newDatabase}, a resume adopts the new database server. */
+    record ControlsBody(
             @Nullable Boolean sendsPaused,
             @Nullable Double callsPerSecond,
             @Nullable Boolean newDatabase,
             @Nullable String reason) {
 
-        // The column has three places after the point; nobody pays a provider that takes more calls than that.
-        private static final double LEAST = 0.001;
-        private static final double MOST = 100_000;
+        // The column has three decimal places. The maximum is far above any provider's limit.
+        private static final double MIN_RATE = 0.001;
+        private static final double MAX_RATE = 100_000;
 
         Change change() {
             if (sendsPaused == null && callsPerSecond == null) {
                 throw StrictJson.invalid("give sends_paused, calls_per_second or both");
             }
-            if (callsPerSecond != null && !(callsPerSecond >= LEAST && callsPerSecond <= MOST)) {
+            if (callsPerSecond != null && !(callsPerSecond >= MIN_RATE && callsPerSecond <= MAX_RATE)) {
                 throw StrictJson.invalid("calls_per_second must be more than zero and at most 100000;"
                         + " to stop sends, give sends_paused: look-ups must go on");
             }

@@ -7,7 +7,7 @@ import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import org.jspecify.annotations.Nullable;
 
-/** What a person asks for. Who it is never stands in the body. */
+/** The body of a proposed resolution. The operator's name comes from the login, never from the body. */
 record ResolutionBody(
         @Nullable String resolution,
         @Nullable Long attempt,
@@ -17,10 +17,10 @@ record ResolutionBody(
         @Nullable Long movedMinor,
         @Nullable String movedCurrency) {
 
-    /** A reference and a sentence, and no place to pour secrets into; in characters. */
-    static final int LONGEST_TEXT = 500;
+    /** In characters: enough for a reference and a sentence, and short enough to discourage pasting secrets. */
+    static final int MAX_TEXT_LENGTH = 500;
 
-    private static final int LONGEST_ID = 255;
+    private static final int MAX_ID_LENGTH = 255;
 
     Resolution wanted() {
         try {
@@ -43,7 +43,7 @@ record ResolutionBody(
         return new Proposal.Grounds(text("evidence", evidence), text("reason", reason));
     }
 
-    /** What moved; null unless that is what is confirmed. */
+    /** Returns what moved; null unless the resolution is {@code confirm_succeeded}. */
     Proposal.@Nullable Moved moved() {
         if (wanted() != Resolution.CONFIRM_SUCCEEDED) {
             if (providerRefundId != null || movedMinor != null || movedCurrency != null) {
@@ -57,10 +57,10 @@ record ResolutionBody(
                     OperatorProblem.PROVIDER_REFUND_ID_MISSING,
                     "provider_refund_id must name the provider's refund that moved it");
         }
-        if (providerRefundId.length() > LONGEST_ID) {
+        if (providerRefundId.length() > MAX_ID_LENGTH) {
             throw new ProblemException(
                     OperatorProblem.PROVIDER_REFUND_ID_TOO_LONG,
-                    "provider_refund_id has at most " + LONGEST_ID + " characters");
+                    "provider_refund_id has at most " + MAX_ID_LENGTH + " characters");
         }
         if (!providerRefundId.matches("[\\x21-\\x7e]+")) {
             throw StrictJson.invalid("provider_refund_id must be of visible ASCII characters, without blanks");
@@ -79,10 +79,10 @@ record ResolutionBody(
         if (value == null || value.isBlank()) {
             throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");
         }
-        if (value.length() > LONGEST_TEXT) {
+        if (value.length() > MAX_TEXT_LENGTH) {
             throw new ProblemException(
                     OperatorProblem.of(field, "too_long"),
-                    field + " has at most " + LONGEST_TEXT + " characters; give a reference");
+                    field + " has at most " + MAX_TEXT_LENGTH + " characters; give a reference");
         }
         return value;
     }

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The desk over HTTP. Who asks was settled before (see {@link OperatorApiConfiguration}); the name is the authenticated one, always. */
+/** The review API. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class ReviewController {
@@ -41,12 +41,12 @@ class ReviewController {
 
     private final Reviews reviews;
     private final RefundQueries refunds;
-    private final ReviewService desk;
+    private final ReviewService service;
 
-    ReviewController(Reviews reviews, RefundQueries refunds, ReviewService desk) {
+    ReviewController(Reviews reviews, RefundQueries refunds, ReviewService service) {
         this.reviews = reviews;
         this.refunds = refunds;
-        this.desk = desk;
+        this.service = service;
     }
 
     @GetMapping("/reviews")
@@ -55,30 +55,30 @@ class ReviewController {
             @RequestParam @Nullable String provider,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int most = OperatorPage.limit(limit);
-        List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, OperatorPage.mark(cursor), most));
+        int pageSize = OperatorPage.limit(limit);
+        List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, OperatorPage.mark(cursor), pageSize));
         return OperatorJson.write(
-                OperatorPage.of(items, most, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id()))));
+                OperatorPage.of(items, pageSize, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id()))));
     }
 
     @GetMapping("/refunds/{scope}/{operationKey}")
     String show(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
-        RefundDetails file = refunds.details(key);
-        if (file == null) {
+        RefundDetails details = refunds.details(key);
+        if (details == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
         }
-        return OperatorJson.write(file);
+        return OperatorJson.write(details);
     }
 
     @GetMapping("/orphans")
     String orphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
-        int most = OperatorPage.limit(limit);
-        List<Orphan> items = reviews.orphans(OperatorPage.number("cursor", cursor), most);
-        return OperatorJson.write(OperatorPage.of(items, most, last -> "" + last.id()));
+        int pageSize = OperatorPage.limit(limit);
+        List<Orphan> items = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
+        return OperatorJson.write(OperatorPage.of(items, pageSize, last -> "" + last.id()));
     }
 
-    /** Which orphans are explained, and by what. */
+    /** The orphans to dismiss, and the reason. */
     record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
 
     @PostMapping("/orphans/dismiss")
@@ -101,7 +101,7 @@ class ReviewController {
             Principal operator)
             throws IOException {
         ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
-        ReviewService.Outcome outcome = desk.resolve(key(scope, operationKey), body, operator.getName());
+        ReviewService.Outcome outcome = service.resolve(key(scope, operationKey), body, operator.getName());
         LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, operationKey, outcome.status());
         return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
     }
@@ -112,12 +112,12 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/approve")
     String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
         String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
-        ReviewService.Outcome outcome = desk.approve(OperatorPage.number("id", id), effect, operator.getName());
+        ReviewService.Outcome outcome = service.approve(OperatorPage.number("id", id), effect, operator.getName());
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return OperatorJson.write(outcome);
     }
 
-    /** The refund of that path, stored or not; what cannot be a refund's name is not found. */
+    /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
     static RefundKey key(String scope, String operationKey) {
         if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
             throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund of this name");

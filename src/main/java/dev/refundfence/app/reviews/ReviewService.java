@@ -27,24 +27,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What people may decide alone, what they may not, and who is woken after it. Thread-safe. */
+/** Applies or proposes resolutions under the four-eyes rule, and wakes the workflow afterwards. Thread-safe. */
 final class ReviewService {
 
     private final Reviews reviews;
     private final Resolutions resolutions;
     private final FourEyes fourEyes;
-    private final WorkflowWaker waking;
+    private final WorkflowWaker waker;
 
-    ReviewService(Reviews reviews, Resolutions resolutions, FourEyes fourEyes, WorkflowWaker waking) {
+    ReviewService(Reviews reviews, Resolutions resolutions, FourEyes fourEyes, WorkflowWaker waker) {
         this.reviews = reviews;
         this.resolutions = resolutions;
         this.fourEyes = fourEyes;
-        this.waking = waking;
+        this.waker = waker;
     }
 
-    /** The same desk, where no amount is small enough for one person: many small refunds are a large sum. */
+    /** Returns this service without thresholds, because many small refunds add up to a large sum. */
     ReviewService forBulk() {
-        return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waking);
+        return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waker);
     }
 
     /** {@code status}: {@code applied} or {@code awaiting_approval}. */
@@ -66,19 +66,19 @@ final class ReviewService {
                 operator);
         Long movedMinor = moved == null ? null : moved.minor();
         long minor = Math.max(standing.amountMinor(), movedMinor == null ? 0 : movedMinor);
-        // No threshold can be compared with money of another currency.
+        // The threshold cannot be compared with an amount in another currency.
         boolean foreign = body.movedCurrency() != null && !body.movedCurrency().equals(standing.currency());
-        return told(
+        return toOutcome(
                 foreign || fourEyes.areNeeded(proposal.resolution(), minor, standing.currency())
                         ? resolutions.propose(proposal)
                         : resolutions.applyAlone(proposal));
     }
 
-    /** {@code effect}: what the approver was shown that it does to the money. */
+    /** {@code effect} is the effect on the money, as it was shown to the approver. */
     Outcome approve(long id, String effect, String operator) {
         List<ProposalSummary> found = reviews.proposals(List.of(id));
         if (found.isEmpty()) {
-            return told(new NotFound());
+            return toOutcome(new NotFound());
         }
         String proposed = found.getFirst().effect();
         if (!proposed.equals(effect)) {
@@ -86,20 +86,20 @@ final class ReviewService {
                     OperatorProblem.REVIEW_CHANGED,
                     "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
         }
-        return told(resolutions.approve(id, operator));
+        return toOutcome(resolutions.approve(id, operator));
     }
 
-    private Outcome told(ResolutionAnswer answer) {
+    private Outcome toOutcome(ResolutionAnswer answer) {
         return switch (answer) {
-            case Applied applied -> woken(applied.id(), applied.status().jobId());
-            case AlreadyApplied applied -> woken(applied.id(), applied.status().jobId());
+            case Applied applied -> wake(applied.id(), applied.status().jobId());
+            case AlreadyApplied applied -> wake(applied.id(), applied.status().jobId());
             case AwaitingApproval waiting -> new Outcome(waiting.id(), "awaiting_approval");
             case ReviewChanged now ->
                 throw new ProblemException(
                         OperatorProblem.REVIEW_CHANGED,
                         "look again: the refund is " + now.state().word() + " at attempt "
                                 + now.attempt().number() + ", or a newer proposal was made"
-                                + ", or evidence came that was not judged yet, or a failed refund"
+                                + ", or new evidence has not been evaluated yet, or a failed refund"
                                 + " lacks the provider's own proof of that success");
             case TooEarly early ->
                 throw new ProblemException(
@@ -135,26 +135,26 @@ final class ReviewService {
         };
     }
 
-    private Outcome woken(long id, long jobId) {
-        waking.wake(jobId);
+    private Outcome wake(long id, long jobId) {
+        waker.wake(jobId);
         return new Outcome(id, "applied");
     }
 
     /**
-     * When a second person is asked.
+     * Decides whether a second operator must approve.
      *
-     * @param above by currency, the largest amount in minor units that one person may decide about; a currency without one: none
+     * @param above the largest amount in minor units that one operator may decide alone, by currency; zero if unlisted
      */
     record FourEyes(Map<String, Long> above) {
 
         FourEyes {
-            // An environment variable's name is lower case by the time it is a key.
+            // Spring lower-cases keys from environment variables.
             above = above.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             entry -> entry.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
         }
 
-        /** {@code minor}: the larger of what was ordered and what is said to have moved. */
+        /** {@code minor} is the larger of the ordered amount and the amount reported as moved. */
         boolean areNeeded(Resolution resolution, long minor, String currency) {
             return switch (resolution) {
                 case LOOK_UP_AGAIN -> false;

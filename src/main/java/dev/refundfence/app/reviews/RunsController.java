@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What operators do about a refund's workflow. */
+/** Replaces a refund's stuck workflow run. */
 @RestController
 class RunsController {
 
@@ -33,7 +33,6 @@ class RunsController {
         this.runs = runs;
     }
 
-    /** Why, in words for people. */
     record UnwedgeBody(@Nullable String reason) {}
 
     /** {@code ended}: whether there was a run. */
@@ -55,13 +54,11 @@ class RunsController {
         }
         try {
             boolean ended = runs.replace(refunds.request(key), operator.getName() + ": " + why);
-            LOG.info("The run of {} is replaced, as {} wants", key, operator.getName());
+            LOG.info("The run of {} was replaced by {}", key, operator.getName());
             return OperatorJson.write(new Unwedged(operationKey, ended));
-        } catch (WorkflowServiceException away) {
+        } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
-                    OperatorProblem.TEMPORAL_UNAVAILABLE,
-                    "Temporal does not answer; nothing was changed for good",
-                    SOON);
+                    OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", SOON);
         }
     }
 }

@@ -26,30 +26,30 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Takes lines of a provider's settlement file as evidence. They are hints: whoever brought the file is no provider. The sweep wakes the
- * refunds of which they tell something new.
+ * Stores the lines of a settlement file as evidence. They are only hints, because an operator uploads them, not the
+ * provider. The sweep wakes the refunds that get new evidence.
  */
 @RestController
 class SettlementController {
 
     private static final Logger LOG = LoggerFactory.getLogger(SettlementController.class);
 
-    private final EvidenceInbox events;
+    private final EvidenceInbox inbox;
     private final Providers providers;
 
-    SettlementController(EvidenceInbox events, Providers providers) {
-        this.events = events;
+    SettlementController(EvidenceInbox inbox, Providers providers) {
+        this.inbox = inbox;
         this.providers = providers;
     }
 
     /**
-     * What became of the lines.
+     * The result of an import.
      *
-     * @param stored told of a refund of ours, and are stored now
-     * @param seenBefore were stored before
-     * @param unmatched are stored now and told of no refund of ours
+     * @param stored new lines that match one of our refunds
+     * @param seenBefore lines that were already stored
+     * @param unmatched new lines that match none of our refunds
      */
-    record Taken(int stored, int seenBefore, int unmatched) {}
+    record ImportResult(int stored, int seenBefore, int unmatched) {}
 
     @PostMapping(path = "/operator/v1/settlements/{provider}", produces = MediaType.APPLICATION_JSON_VALUE)
     String take(@PathVariable String provider, HttpServletRequest request, Principal operator) throws IOException {
@@ -58,31 +58,31 @@ class SettlementController {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider is configured under this name");
         }
         SettlementBody body = RequestReader.readBody(request, SettlementBody.class);
-        EvidenceSource teller = new EvidenceSource(provider, gateway.account(), false);
+        EvidenceSource source = new EvidenceSource(provider, gateway.account(), false);
         int stored = 0;
         int seenBefore = 0;
         int unmatched = 0;
         for (var line : body.read()) {
-            switch (events.store(teller, body.hash(), line)) {
+            switch (inbox.store(source, body.hash(), line)) {
                 case InboxAnswer.Matched m -> stored++;
                 case InboxAnswer.SeenBefore s -> seenBefore++;
                 case InboxAnswer.Unmatched u -> unmatched++;
             }
         }
-        Taken taken = new Taken(stored, seenBefore, unmatched);
-        LOG.info("Settlement lines of {} brought by {}: {}", provider, operator.getName(), taken);
-        return OperatorJson.write(taken);
+        ImportResult result = new ImportResult(stored, seenBefore, unmatched);
+        LOG.info("Settlement lines of {} imported by {}: {}", provider, operator.getName(), result);
+        return OperatorJson.write(result);
     }
 
-    /** A part of a settlement file: which file, and some of its lines. */
+    /** A batch of lines from one settlement file. */
     record SettlementBody(
             @Nullable String fileSha256, @Nullable List<Line> lines) {
 
-        static final int MOST_LINES = 200;
+        static final int MAX_LINES = 200;
 
         private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-        /** As it stands in the file. {@code providerKey} may be left out. */
+        /** One line of the file. {@code providerKey} is optional. */
         record Line(
                 long line,
                 @Nullable String providerKey,
@@ -107,7 +107,7 @@ class SettlementController {
                 }
             }
 
-            /** Without its content, which may be anything. */
+            /** Omits the content, which is untrusted. */
             @Override
             public String toString() {
                 return String.format(Locale.ROOT, "line %d", line);
@@ -121,11 +121,11 @@ class SettlementController {
             return fileSha256;
         }
 
-        /** All lines, or a refusal of all. */
+        /** Validates all lines. One invalid line refuses the batch. */
         List<SettlementLine> read() {
             hash();
-            if (lines == null || lines.isEmpty() || lines.size() > MOST_LINES || lines.contains(null)) {
-                throw StrictJson.invalid("lines must be 1 to " + MOST_LINES + " lines of the file");
+            if (lines == null || lines.isEmpty() || lines.size() > MAX_LINES || lines.contains(null)) {
+                throw StrictJson.invalid("lines must be 1 to " + MAX_LINES + " lines of the file");
             }
             return lines.stream().map(Line::read).toList();
         }

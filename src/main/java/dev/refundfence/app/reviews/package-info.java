@@ -1,4 +1,4 @@
-/** The review desk: what waits for a person, and what people decide about it, over HTTP. */
+/** The operator API: reviews, resolutions, provider controls, settlement files and undelivered events. */
 @NullMarked
 package dev.refundfence.app.reviews;
 

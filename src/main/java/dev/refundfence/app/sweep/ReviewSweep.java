@@ -10,21 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Starts a run for each refund in review that has none, as after a termination: operators find reviews by their runs. */
-record ReviewSweep(OverdueRefunds sweeps, WorkflowClient client) {
+/** Starts a run for each refund in review that has none, because operators find reviews by their runs in Temporal. */
+record ReviewSweep(OverdueRefunds overdueRefunds, WorkflowClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewSweep.class);
     private static final int PAGE = 100;
 
     @Scheduled(fixedDelayString = "${refunds.sweep-after:30s}", initialDelayString = "${refunds.sweep-after:30s}")
     void pass() {
         try {
-            for (RefundRequest review : sweeps.inReview(PAGE)) {
+            for (RefundRequest review : overdueRefunds.inReview(PAGE)) {
                 if (RefundStarts.startIfMissing(client, review)) {
                     LOG.info("refund {} is in review and had no run; it has one again", review.key());
                 }
             }
         } catch (DatabaseFailedException | WorkflowServiceException e) {
-            LOG.warn("the runs of reviews could not be checked, a later pass will: {}", e.getMessage());
+            LOG.warn("the runs of reviews could not be checked, will retry: {}", e.getMessage());
         }
     }
 }

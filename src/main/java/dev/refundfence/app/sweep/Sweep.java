@@ -25,24 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass of the sweep: wakes, or starts again, the workflows of overdue refunds and of contradicted ones. Two
- * instances that see the same refund do no harm: waking is idempotent and the fence decides who moves it.
+ * Wakes or restarts the workflows of refunds that are overdue or have contradicting evidence. Instances need no
+ * coordination: waking is idempotent, and the fence decides which run may act.
  *
- * <p>A pass is one page, because most of what is overdue in a backlog waits at its provider's gate, and to wake it helps nobody. Only while pages
- * consist of refunds that had lost their run does the next one follow at once: then Temporal forgot them, or never knew them.
+ * <p>A pass normally reads one page, because in a backlog most overdue refunds are queued at a gate, where waking does
+ * not help. It continues only while most refunds of a page have no run, as after Temporal lost its data.
  */
 public final class Sweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
 
-    // At one pass each five seconds, 20 wake-up calls a second and instance are the most that a backlog costs.
+    // With a pass every five seconds, a backlog costs each instance at most 20 wake-ups per second.
     private static final int PAGE = 100;
 
-    // So that a pass ends some time, whatever the pages hold.
-    private static final int MOST_PAGES = 100;
+    // Bounds the duration of a pass.
+    private static final int MAX_PAGES = 100;
 
-    // With these the server answers for everybody: the other refunds of the page would only wait for the same answer.
-    private static final Set<Status.Code> AWAY = Set.of(
+    // These errors affect all requests, so the rest of the page is not tried.
+    private static final Set<Status.Code> SERVER_WIDE_ERRORS = Set.of(
             Status.Code.UNAVAILABLE,
             Status.Code.DEADLINE_EXCEEDED,
             Status.Code.RESOURCE_EXHAUSTED,
@@ -55,29 +55,29 @@ public final class Sweep {
     private final Runnable match;
 
     /** Wakes refunds that have been due, or whose evidence has waited, for longer than {@code after}. */
-    public Sweep(OverdueRefunds sweeps, WorkflowClient client, Duration after, Duration lease) {
+    public Sweep(OverdueRefunds overdueRefunds, WorkflowClient client, Duration after, Duration lease) {
         this(
-                () -> page(sweeps, after),
+                () -> page(overdueRefunds, after),
                 overdue -> {
                     if (overdue.unanswered().compareTo(lease) >= 0) {
                         RefundKey key = overdue.refund().key();
-                        terminateIfStuck(client, key, () -> sweeps.hasBeenDueFor(key, lease));
+                        terminateIfStuck(client, key, () -> overdueRefunds.hasBeenDueFor(key, lease));
                     }
                     boolean started = RefundStarts.startOrWake(client, overdue.refund());
                     if (started) {
-                        sweeps.started();
+                        overdueRefunds.started();
                     }
                     return started;
                 },
-                () -> match(sweeps));
+                () -> match(overdueRefunds));
     }
 
-    // A run stays with its worker, also with one that hangs, or lacks the database or the provider. A new run may get
-    // another.
+    // A run sticks to its worker, even one that hangs or cannot reach the database or the provider. A new run may get
+    // another worker.
     private static void terminateIfStuck(WorkflowClient client, RefundKey key, BooleanSupplier stillOverdue) {
         try {
             var run = client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
-            // It may have got its turn since the page was read.
+            // The refund may have made progress since the page was read.
             if (!isQueued(run.getRawDescription()) && stillOverdue.getAsBoolean()) {
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())
@@ -90,7 +90,7 @@ public final class Sweep {
         }
     }
 
-    /** Whether it only waits for its turn, at a gate or for a free worker. */
+    /** Whether the run is only queued, at a gate or for a free worker. */
     private static boolean isQueued(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
         return run.getPendingActivitiesCount() > 0
@@ -98,59 +98,60 @@ public final class Sweep {
                         && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED);
     }
 
-    // What is overdue comes first, so that evidence never keeps a refund from being looked after.
-    private static List<Overdue> page(OverdueRefunds sweeps, Duration after) {
-        return Stream.concat(sweeps.overdue(PAGE, after).stream(), sweeps.contradicted(PAGE, after).stream())
+    // Overdue refunds come first, so that new evidence never delays them.
+    private static List<Overdue> page(OverdueRefunds overdueRefunds, Duration after) {
+        return Stream.concat(
+                        overdueRefunds.overdue(PAGE, after).stream(), overdueRefunds.contradicted(PAGE, after).stream())
                 .toList();
     }
 
-    private static void match(OverdueRefunds sweeps) {
-        int matched = sweeps.matchLater(PAGE);
+    private static void match(OverdueRefunds overdueRefunds) {
+        int matched = overdueRefunds.matchLater(PAGE);
         if (matched > 0) {
             LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
         }
     }
 
-    /** {@code wake}: answers whether the refund had no run. {@code match}: what is done last, so that it keeps no refund waiting. */
+    /** {@code wake} returns whether the refund had no run. {@code match} runs last, so that it delays no refund. */
     Sweep(Supplier<List<Overdue>> overdue, Predicate<Overdue> wake, Runnable match) {
         this.overdue = overdue;
         this.wake = wake;
         this.match = match;
     }
 
-    /** One pass. While the database or Temporal is away it says so and leaves the rest to the next pass. */
+    /** Runs one pass. If the database or Temporal is unavailable, logs it and leaves the rest to the next pass. */
     public void pass() {
         try {
-            for (int pages = 0; pages < MOST_PAGES && hadLostTheirRuns(overdue.get()); pages++) {
+            for (int pages = 0; pages < MAX_PAGES && hadLostTheirRuns(overdue.get()); pages++) {
                 LOG.debug("most of that page had no run: the next one follows at once");
             }
             match.run();
         } catch (DatabaseFailedException | CommitUnknownException | WorkflowServiceException e) {
-            LOG.warn("this pass of the sweep did not end, the next one goes on: {}", e.getMessage());
+            LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }
     }
 
-    /** Wakes them; answers whether most of them had none, so that there may be more. */
+    /** Wakes the page's refunds. Returns whether most had no run, which suggests that there are more. */
     private boolean hadLostTheirRuns(List<Overdue> page) {
         if (page.isEmpty()) {
             return false;
         }
-        long started = page.stream().filter(this::isStarted).count();
+        long started = page.stream().filter(this::wakeOrStart).count();
         LOG.info("swept {} refunds: {} had no run and got one, the others were woken", page.size(), started);
         return started > page.size() / 2;
     }
 
-    // One refund that cannot be woken (Temporal takes only so many signals a run) must not leave those after it asleep
-    // in every pass.
-    private boolean isStarted(Overdue overdue) {
+    // A refund that cannot be woken (Temporal limits the signals per run) must not block the rest of the page in every
+    // pass.
+    private boolean wakeOrStart(Overdue overdue) {
         try {
             return wake.test(overdue);
         } catch (WorkflowServiceException e) {
-            Status answer = Status.fromThrowable(e);
-            if (AWAY.contains(answer.getCode())) {
+            Status status = Status.fromThrowable(e);
+            if (SERVER_WIDE_ERRORS.contains(status.getCode())) {
                 throw e;
             }
-            LOG.warn("refund {} could not be woken: {}", overdue.refund().key(), answer);
+            LOG.warn("refund {} could not be woken: {}", overdue.refund().key(), status);
             return false;
         }
     }

@@ -15,16 +15,16 @@ class SweepConfiguration {
 
     @Bean
     Sweep sweep(
-            OverdueRefunds sweeps,
+            OverdueRefunds overdueRefunds,
             WorkflowClient client,
             @Value("${refunds.sweep-after:30s}") Duration after,
             RefundsProperties properties) {
-        return new Sweep(sweeps, client, after, properties.lease());
+        return new Sweep(overdueRefunds, client, after, properties.lease());
     }
 
     @Bean
-    ReviewSweep reviewSweep(OverdueRefunds sweeps, WorkflowClient client) {
-        return new ReviewSweep(sweeps, client);
+    ReviewSweep reviewSweep(OverdueRefunds overdueRefunds, WorkflowClient client) {
+        return new ReviewSweep(overdueRefunds, client);
     }
 
     @Bean
@@ -32,7 +32,7 @@ class SweepConfiguration {
         return new Schedule(sweep);
     }
 
-    /** A delay after each pass and not a rate: a slow pass is not followed by a burst. */
+    /** Uses a fixed delay, so that a slow pass is not followed by a burst. */
     static class Schedule {
 
         private final Sweep sweep;

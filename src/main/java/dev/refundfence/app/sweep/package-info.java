@@ -1,4 +1,4 @@
-/** Finds what nobody looks after any more and wakes its workflow: every workflow may be lost, and the worst that follows is a wait. */
+/** Finds overdue refunds and wakes or restarts their workflows, so that a lost workflow only causes a delay. */
 @NullMarked
 package dev.refundfence.app.sweep;
 

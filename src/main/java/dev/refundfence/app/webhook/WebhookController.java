@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Takes providers' webhooks: authentic first, from the raw bytes and without the database; then stored, then answered. What was stored before
- * is answered as if it were new, for the provider only repeats what it got no answer to.
+ * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores the
+ * evidence, and then responds. A duplicate also gets a 204, because providers repeat a webhook until one succeeds.
  */
 @RestController
 class WebhookController {
@@ -34,55 +34,58 @@ class WebhookController {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
-    private final Map<String, Endpoint> doors;
-    private final EvidenceInbox events;
-    private final WorkflowWaker waking;
+    private final Map<String, Endpoint> endpoints;
+    private final EvidenceInbox inbox;
+    private final WorkflowWaker waker;
 
-    WebhookController(WebhookEndpoints doors, EvidenceInbox events, WorkflowWaker waking) {
-        this.doors = doors.byProvider();
-        this.events = events;
-        this.waking = waking;
+    WebhookController(WebhookEndpoints endpoints, EvidenceInbox inbox, WorkflowWaker waker) {
+        this.endpoints = endpoints.byProvider();
+        this.inbox = inbox;
+        this.waker = waker;
     }
 
     @PostMapping("/webhooks/{provider}")
     ResponseEntity<Void> take(@PathVariable String provider, HttpServletRequest request) {
-        Endpoint door = doors.get(provider);
-        if (door == null) {
+        Endpoint endpoint = endpoints.get(provider);
+        if (endpoint == null) {
             throw new ProblemException(CallProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
         byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
-        switch (door.reader().read(headers(request), body)) {
+        switch (endpoint.reader().read(headers(request), body)) {
             case WebhookMessage.Forged forged -> {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
-                throw new ProblemException(CallProblem.SIGNATURE_INVALID, "it is not signed as " + provider + " signs");
+                throw new ProblemException(CallProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
             }
-            case WebhookMessage.Authentic authentic -> store(door, authentic.event());
+            case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
-                if (events.store(door.teller(), dispute)) {
-                    LOG.warn("payment_disputed: {} told of {}", provider, dispute);
+                if (inbox.store(endpoint.source(), dispute)) {
+                    LOG.warn("payment_disputed: {} reported {}", provider, dispute);
                 }
             }
-            case WebhookMessage.Ignored ignored -> LOG.debug("An event of {} is not about refunds", provider);
+            case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
         return ResponseEntity.noContent().build();
     }
 
-    private void store(Endpoint door, ProviderEvent event) {
-        String provider = door.teller().provider();
-        switch (events.store(door.teller(), event)) {
-            // Usual: such an event often comes before the reply that tells the id.
+    private void store(Endpoint endpoint, ProviderEvent event) {
+        String provider = endpoint.source().provider();
+        switch (inbox.store(endpoint.source(), event)) {
+            // Normal: such a webhook often arrives before the reply that contains the id.
             case InboxAnswer.Unmatched stored
             when event.onlyNamesItsRefund() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
             case InboxAnswer.Unmatched stored ->
-                LOG.warn("{} told of a refund that is none of ours: observation {}", provider, stored.observationId());
+                LOG.warn(
+                        "{} reported a refund that matches none of ours: observation {}",
+                        provider,
+                        stored.observationId());
             case InboxAnswer.Matched stored -> {
-                LOG.info("{} told of {}", provider, stored.refund().key());
+                LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
                 if (stored.wake()) {
-                    waking.wake(stored.refund().key());
+                    waker.wake(stored.refund().key());
                 }
             }
-            case InboxAnswer.SeenBefore again -> LOG.info("An event of {} came again", provider);
+            case InboxAnswer.SeenBefore again -> LOG.info("A webhook from {} was a duplicate", provider);
         }
     }
 

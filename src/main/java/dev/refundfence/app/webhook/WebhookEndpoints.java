@@ -4,19 +4,19 @@ import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import java.util.Map;
 
-/** Where events come in, by the provider's name; a provider without webhook secrets has no door. */
+/** The webhook endpoints by provider name. A provider without webhook secrets has none. */
 public record WebhookEndpoints(Map<String, Endpoint> byProvider) {
 
-    /** Takes a copy. */
+    /** Copies the map. */
     public WebhookEndpoints {
         byProvider = Map.copyOf(byProvider);
     }
 
     /**
-     * Where the events of one provider come in.
+     * One provider's endpoint.
      *
-     * @param teller whose events they are
-     * @param reader knows them from forged ones
+     * @param source the provider and account that its evidence is stored under
+     * @param reader verifies and parses its webhooks
      */
-    public record Endpoint(EvidenceSource teller, WebhookReader reader) {}
+    public record Endpoint(EvidenceSource source, WebhookReader reader) {}
 }

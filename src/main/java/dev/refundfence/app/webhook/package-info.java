@@ -1,4 +1,4 @@
-/** What providers tell by themselves, over HTTP. */
+/** Receives providers' webhooks and stores them as evidence. */
 @NullMarked
 package dev.refundfence.app.webhook;
 

@@ -15,45 +15,46 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
-/** The application over HTTP, for somebody who has a name there. Thread-safe. */
+/** An authenticated HTTP client for the application. Thread-safe. */
 public final class Connection {
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    // Longer than a request waits there for a lock or for the database's connection.
-    private static final Duration ANSWER = Duration.ofSeconds(30);
+    // Longer than the server waits for a lock or a database connection.
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     private final String url;
     private final RestClient http;
 
     /**
-     * Connects to nothing yet.
+     * Creates the client without connecting.
      *
-     * @param url where the application is, without a slash at the end
-     * @param credentials puts into each request who asks
+     * @param url the application's address, without a trailing slash
+     * @param credentials authenticates each request
      */
     public Connection(String url, ClientHttpRequestInterceptor credentials) {
         this.url = url;
         JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .build());
-        factory.setReadTimeout(ANSWER);
+        factory.setReadTimeout(READ_TIMEOUT);
         http = RestClient.builder()
                 .requestFactory(factory)
                 .requestInterceptor(credentials)
                 .build();
     }
 
-    /** Where the application is. */
+    /** The application's address. */
     public String url() {
         return url;
     }
 
     /**
-     * Sends the request once and gives whatever came back.
+     * Sends the request once and returns the response, whatever its status.
      *
-     * @throws NoResponseException if nothing came back; unless nobody answers there at all, the request may have been carried out
+     * @throws NoResponseException if there is no response; unless the connection was refused, the request may have
+     *     been carried out
      */
     public Reply send(Call call) {
         RestClient.RequestBodySpec request =
@@ -65,36 +66,36 @@ public final class Connection {
             request.contentType(MediaType.APPLICATION_JSON).body(call.body().getBytes(StandardCharsets.UTF_8));
         }
         try {
-            return Objects.requireNonNull(request.exchange((sent, heard) -> read(heard)));
-        } catch (ResourceAccessException away) {
-            throw new NoResponseException(explain(call, away), away);
+            return Objects.requireNonNull(request.exchange((sent, response) -> read(response)));
+        } catch (ResourceAccessException failure) {
+            throw new NoResponseException(explain(call, failure), failure);
         }
     }
 
-    /** The good answer to a request; throws a {@link RefusedException} for any other, and as {@link #send} does. */
+    /** Like {@link #send}, but throws {@link RefusedException} unless the response is 2xx with a JSON body. */
     public Reply ask(Call call) {
         Reply reply = send(call);
         if (reply.json().isMissingNode()) {
             throw new RefusedException(
                     url + " answered " + reply.status() + " and no JSON: is REFUNDS_URL the application's address?");
         }
-        if (!reply.isGood()) {
+        if (!reply.isSuccess()) {
             String code = reply.code().isEmpty() ? "status " + reply.status() : reply.code();
             throw new RefusedException(code + ": " + reply.detail());
         }
         return reply;
     }
 
-    private static Reply read(ClientHttpResponse answer) throws IOException {
-        String body = new String(answer.getBody().readAllBytes(), StandardCharsets.UTF_8);
-        return new Reply(answer.getStatusCode().value(), answer.getHeaders(), body);
+    private static Reply read(ClientHttpResponse response) throws IOException {
+        String body = new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8);
+        return new Reply(response.getStatusCode().value(), response.getHeaders(), body);
     }
 
-    private String explain(Call call, ResourceAccessException away) {
-        return away.getCause() instanceof ConnectException
+    private String explain(Call call, ResourceAccessException failure) {
+        return failure.getCause() instanceof ConnectException
                 ? "nobody answers at " + url
                         + "; set REFUNDS_URL to where the application is, or start it with ./refunds up"
-                : "no answer from " + url + " to " + call + " (" + away.getMostSpecificCause()
-                        + "); whether it was carried out is not known, and the same again with the same key is safe";
+                : "no answer from " + url + " to " + call + " (" + failure.getMostSpecificCause()
+                        + "); it may have been carried out, and repeating it with the same key is safe";
     }
 }

@@ -1,11 +1,11 @@
 package dev.refundfence.app.cli.call;
 
-/** The application refuses: {@code code: detail}. */
+/** The application refused a request. */
 public final class RefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** {@code message}: the code, and what a person can do. */
+    /** {@code message} is usually {@code code: detail}. */
     public RefusedException(String message) {
         super(message);
     }

@@ -7,20 +7,20 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * What came back.
+ * An HTTP response from the application.
  *
  * @param status the HTTP status
- * @param headers all of them
- * @param body as it came; empty for none
+ * @param headers the response headers
+ * @param body the raw body; empty for none
  */
 public record Reply(int status, HttpHeaders headers, String body) {
 
-    /** Whether the request was carried out. */
-    public boolean isGood() {
+    /** Whether the status is 2xx. */
+    public boolean isSuccess() {
         return status >= 200 && status < 300;
     }
 
-    /** The body; a missing node if it is no JSON. */
+    /** The parsed body; a missing node if it is not JSON. */
     public JsonNode json() {
         try {
             return JsonMapper.shared().readTree(body);
@@ -29,12 +29,12 @@ public record Reply(int status, HttpHeaders headers, String body) {
         }
     }
 
-    /** The problem's stable code (RFC 9457); empty if this is none of the application's problems. */
+    /** The problem's stable code (RFC 9457); empty if the body has none. */
     public String code() {
         return json().path("code").asString("");
     }
 
-    /** The problem's words for people; empty as above. */
+    /** The problem's detail message; empty if the body has none. */
     public String detail() {
         return json().path("detail").asString("");
     }

@@ -1,4 +1,4 @@
-/** One request to the application and what came back, for every command that asks it something. */
+/** The HTTP client that the commands use to reach the application. */
 @NullMarked
 package dev.refundfence.app.cli.call;
 

@@ -4,38 +4,38 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the application answered a line for good.
+ * The application's final result for one line.
  *
- * @param what in one word
- * @param code the problem's stable code; null if there is none
- * @param detail the problem's words; null as above
+ * @param status how the line ended
+ * @param code the problem's stable code; null if there is no problem
+ * @param detail the problem's message; null if there is no problem
  */
 public record Answer(
-        Status what, @Nullable String code, @Nullable String detail) {
+        Status status, @Nullable String code, @Nullable String detail) {
 
-    /** The four ways in which a line ends. */
+    /** How a line ended. */
     public enum Status {
-        /** Taken in, for the first time. */
+        /** Accepted for the first time. */
         ACCEPTED,
-        /** Taken in before. */
+        /** Already accepted earlier. */
         REPLAYED,
-        /** Not taken in: the code says why. */
+        /** Refused; the code gives the reason. */
         REFUSED,
-        /** The key stands for something else. */
+        /** The key was used for a different request. */
         CONFLICT;
 
-        /** As it stands in the results. */
+        /** The value written to the result file. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Whether the application has what the line asks for, for ever. */
+        /** Whether the application has stored the line's refund or payment. */
         public boolean isTaken() {
             return this == ACCEPTED || this == REPLAYED;
         }
     }
 
-    static Answer of(Status what) {
-        return new Answer(what, null, null);
+    static Answer of(Status status) {
+        return new Answer(status, null, null);
     }
 }

@@ -7,13 +7,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What reading the whole file said, before anything of it is sent.
+ * The result of validating a whole file before any line is sent.
  *
- * @param lines how many can be sent
- * @param faulty how many cannot
- * @param faults the first of those, each with its line, the field and the fix
- * @param repeated how many ask under a key for what another line asked for under it already
- * @param allCompared whether each key was compared with all others of the file
+ * @param lines the number of valid lines
+ * @param faulty the number of invalid lines
+ * @param faults the first errors, each with its line, field and fix
+ * @param repeated the number of lines that repeat an earlier line's key and content
+ * @param allCompared whether every key was compared with all other keys of the file
  */
 public record Check(long lines, long faulty, List<String> faults, long repeated, boolean allCompared) {
 
@@ -52,7 +52,7 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
                     yield other == 0
                             ? null
                             : "its key " + fine.order().key() + " stands on line " + other
-                                    + " already, for something else; a key is one decision";
+                                    + " already, for something else; each refund or payment needs its own key";
                 }
             };
         }
@@ -67,13 +67,16 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
     }
 
     /**
-     * Which key stood on which line, and for what. Keeps 16 bytes a key and not the keys themselves: by a hash of 64 bits, two of three million
-     * keys look alike once in four million files.
+     * Finds keys that a file uses twice with different content.
+     *
+     * <p>An open-addressing table with 16 bytes per slot: three million keys take 64 MiB, about a quarter of what a
+     * {@code HashMap} needs. It stores 64-bit hashes instead of keys; at that size, one file in four million has a
+     * collision.
      */
     static final class SeenKeys {
 
-        /** Beyond so many keys new ones are not remembered; the application still finds what differs. */
-        static final int MOST = 3_000_000;
+        /** Further keys are not remembered. The application still detects their conflicts. */
+        static final int MAX_KEYS = 3_000_000;
 
         private static final int FIRST_SLOTS = 1 << 12;
         private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -81,47 +84,47 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
         private static final int FREE = 0;
 
         private long[] keys = new long[FIRST_SLOTS];
-        private int[] meanings = new int[FIRST_SLOTS];
+        private int[] contents = new int[FIRST_SLOTS];
         private int[] lines = new int[FIRST_SLOTS];
         private int size;
         private long repeated;
 
-        /** The line on which the key stands already, for something else; 0 if there is none. */
+        /** Returns the earlier line with the same key and different content; 0 if there is none. */
         long conflict(Line.Good line) {
             long key = hash(line.order().key());
-            int meaning = line.order().meaning().hashCode();
+            int content = line.order().content().hashCode();
             int slot = slot(key);
             if (lines[slot] != FREE) {
-                if (meanings[slot] != meaning) {
+                if (contents[slot] != content) {
                     return lines[slot];
                 }
                 repeated++;
                 return 0;
             }
-            if (size < MOST) {
-                put(slot, key, meaning, (int) line.number());
+            if (size < MAX_KEYS) {
+                put(slot, key, content, (int) line.number());
                 size++;
                 growIfCrowded();
             }
             return 0;
         }
 
-        /** How many lines said again what another one had said: the same key for the same thing. */
+        /** The number of lines that repeated an earlier line's key and content. */
         long repeated() {
             return repeated;
         }
 
         boolean isFull() {
-            return size == MOST;
+            return size == MAX_KEYS;
         }
 
-        private void put(int slot, long key, int meaning, int line) {
+        private void put(int slot, long key, int content, int line) {
             keys[slot] = key;
-            meanings[slot] = meaning;
+            contents[slot] = content;
             lines[slot] = line;
         }
 
-        /** Where the key stands, or the free place for it. */
+        /** Returns the key's slot, or the free slot for it. */
         private int slot(long key) {
             int slot = (int) (key & (keys.length - 1));
             while (lines[slot] != FREE && keys[slot] != key) {
@@ -135,19 +138,19 @@ public record Check(long lines, long faulty, List<String> faults, long repeated,
                 return;
             }
             long[] oldKeys = keys;
-            int[] oldMeanings = meanings;
+            int[] oldContents = contents;
             int[] oldLines = lines;
             keys = new long[oldKeys.length * 2];
-            meanings = new int[oldKeys.length * 2];
+            contents = new int[oldKeys.length * 2];
             lines = new int[oldKeys.length * 2];
             for (int i = 0; i < oldKeys.length; i++) {
                 if (oldLines[i] != FREE) {
-                    put(slot(oldKeys[i]), oldKeys[i], oldMeanings[i], oldLines[i]);
+                    put(slot(oldKeys[i]), oldKeys[i], oldContents[i], oldLines[i]);
                 }
             }
         }
 
-        /** FNV-1a, with its upper half mixed into the lower, by which places are chosen. */
+        /** FNV-1a, with the upper half mixed into the lower bits that select the slot. */
         private static long hash(String text) {
             long hash = FNV_OFFSET;
             for (int i = 0; i < text.length(); i++) {

@@ -15,7 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.springframework.util.FileCopyUtils;
 
-/** What is to be sent, to be read as often as needed. */
+/** An input file that can be read several times. */
 public final class InputFile {
 
     private static final String STANDARD_INPUT = "-";
@@ -25,7 +25,7 @@ public final class InputFile {
     private final Version version;
     private final Fingerprint fingerprint;
 
-    /** Tells of a change without reading the file again; zeros for one that is not there. */
+    /** Detects a change without reading the file again. Both values are zero for a missing file. */
     private record Version(long bytes, long writtenMillis) {
 
         static Version of(Path path) {
@@ -36,13 +36,14 @@ public final class InputFile {
     private InputFile(Path path, boolean copied) throws IOException {
         this.path = path;
         this.copied = copied;
-        // Before the first reading, so that no later change goes unseen.
+        // Taken before the first read, so that every later change is detected.
         this.version = Version.of(path);
         this.fingerprint = Fingerprint.of(path);
     }
 
     /**
-     * The file of that name. {@code -} is standard input, which is copied into a temporary file that only its owner can read.
+     * Opens the named file. {@code -} is standard input, which is copied to a temporary file that only its owner can
+     * read.
      *
      * @throws IllegalArgumentException if there is no such file
      */
@@ -50,8 +51,8 @@ public final class InputFile {
         if (!name.equals(STANDARD_INPUT)) {
             return new InputFile(Path.of(name), false);
         }
-        // The JDK makes temporary files readable for their owner alone. This one is written into and not replaced, so
-        // that it stays like that.
+        // The JDK creates temporary files readable only by their owner. Writing into the file, instead of replacing it,
+        // keeps those permissions.
         Path copy = Files.createTempFile("refunds-submit-", ".tmp");
         copy.toFile().deleteOnExit();
         try (OutputStream into = Files.newOutputStream(copy)) {
@@ -60,29 +61,28 @@ public final class InputFile {
         return new InputFile(copy, true);
     }
 
-    /** Where the answers are kept unless somebody says otherwise: beside the file, and for standard input in the current folder. */
-    public Path usualResults() {
+    /** The default result file: next to the input, or in the current folder for standard input. */
+    public Path defaultResults() {
         return copied
                 ? Path.of("refunds-" + fingerprint.sha256().substring(0, 12) + ".results.ndjson")
                 : path.resolveSibling(path.getFileName() + ".results.ndjson");
     }
 
-    /** Where it is read from. */
     Path path() {
         return path;
     }
 
-    /** Of the content as it was when the file was opened. */
+    /** The fingerprint of the content when the file was opened. */
     public Fingerprint fingerprint() {
         return fingerprint;
     }
 
-    /** Whether what was read until now is what the {@link #fingerprint} is of. */
+    /** Whether the file's size and modification time are the same as when it was opened. */
     public boolean isUnchanged() {
         return Version.of(path).equals(version);
     }
 
-    /** From the first line on. What it is shows in its first character: JSON begins with a brace. */
+    /** Reads from the first line: as JSON if the text starts with a brace, else as CSV. */
     Lines lines() throws IOException {
         BufferedReader text = TextFiles.open(path);
         return TextFiles.preview(text).stripLeading().startsWith("{")
@@ -90,12 +90,12 @@ public final class InputFile {
                 : new CsvLines(new CsvFile(text));
     }
 
-    /** From the first row on. */
+    /** Reads the file as CSV from the first row. */
     public CsvFile csv() throws IOException {
         return new CsvFile(TextFiles.open(path));
     }
 
-    /** All of it; an {@link IllegalArgumentException} if it cannot be decoded. */
+    /** Returns the whole text. Throws {@link IllegalArgumentException} if it cannot be decoded. */
     public String text() throws IOException {
         String text = FileCopyUtils.copyToString(TextFiles.open(path));
         if (TextFiles.isUndecodable(text)) {
@@ -106,19 +106,19 @@ public final class InputFile {
     }
 
     /**
-     * What one look at all bytes of a file tells.
+     * A summary of a file's bytes.
      *
-     * @param sha256 in lower-case hex; tells the content from any other
-     * @param lineEnds how many lines end in it: roughly how much there is to read
+     * @param sha256 the hash in lower-case hex
+     * @param lineEnds the number of newlines, for the progress bar
      */
     public record Fingerprint(String sha256, long lineEnds) {
 
         private static final int CHUNK = 64 * 1024;
 
-        /** Reads the file once. Refuses what is no file with an {@link IllegalArgumentException}. */
+        /** Reads the file once. Throws {@link IllegalArgumentException} unless it is a readable regular file. */
         public static Fingerprint of(Path file) throws IOException {
             if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException(file + " is no file; what comes through a pipe is read with -");
+                throw new IllegalArgumentException(file + " is no file; use - to read from a pipe");
             }
             if (!Files.isReadable(file)) {
                 throw new IllegalArgumentException(file + " cannot be read; check its permissions");

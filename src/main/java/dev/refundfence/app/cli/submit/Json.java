@@ -5,7 +5,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Records as JSON in one line: names in snake case, and nothing about what is null. */
+/** Converts records to and from single-line JSON, with snake-case names and without nulls. */
 final class Json {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -21,7 +21,7 @@ final class Json {
         return MAPPER.writeValueAsString(record);
     }
 
-    /** Throws a {@link tools.jackson.core.JacksonException} if the text is none. */
+    /** Throws {@link tools.jackson.core.JacksonException} if the text cannot be parsed. */
     static <T> T read(String text, Class<T> type) {
         return MAPPER.readValue(text, type);
     }

@@ -5,18 +5,18 @@ import dev.refundfence.http.RequestReader;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
-/** One line of a file. {@code number}: counted from 1 with the head, as spreadsheets and editors do. */
+/** One line of a file. {@code number} counts from 1 and includes the header, as in spreadsheets and editors. */
 sealed interface Line {
 
     long number();
 
-    /** It can be sent. */
+    /** A valid line. */
     record Good(long number, Order order) implements Line {}
 
-    /** {@code fault}: the field and the fix. */
+    /** An invalid line. {@code fault} names the field and the fix. */
     record Bad(long number, String fault) implements Line {}
 
-    /** Judges what {@code reading} gives, or why it gives nothing. */
+    /** Parses and validates a line. A parse error becomes a {@link Bad} line. */
     static Line read(long number, Supplier<? extends Order> reading) {
         try {
             Order order = reading.get();

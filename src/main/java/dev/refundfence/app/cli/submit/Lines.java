@@ -20,14 +20,14 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The lines of a file one after the other, so that a file may have any size. Used by one thread at a time. */
+/** Streams the lines of a file, so that it may have any size. Not thread-safe. */
 interface Lines extends Closeable {
 
-    /** The next one that is not empty; null at the end, and after a line whose own end cannot be found. */
+    /** Returns the next non-empty line; null at the end of the file, and after an unterminated line. */
     @Nullable
     Line next();
 
-    /** The refunds or payments of a CSV file. */
+    /** Reads CSV. */
     final class CsvLines implements Lines {
 
         private final CsvFile file;
@@ -52,7 +52,7 @@ interface Lines extends Closeable {
         }
     }
 
-    /** A JSON object a line (NDJSON). */
+    /** Reads one JSON object per line (NDJSON). */
     final class JsonLines implements Lines {
 
         private final BoundedReader bounded;
@@ -103,11 +103,12 @@ interface Lines extends Closeable {
     }
 
     /**
-     * What the lines of a file are; all of one file are the same, because a payment must be known before its refunds.
+     * Whether a file holds refunds or payments. It cannot mix them, because a payment must be registered before its
+     * refunds.
      *
-     * @param columns those of a CSV file
-     * @param type what a JSON line is read as
-     * @param ofRow what a CSV line is read as
+     * @param columns the CSV columns
+     * @param type the class that a JSON line is parsed into
+     * @param ofRow parses a CSV row
      */
     record Kind(Columns columns, Class<? extends Order> type, Function<CsvRow, Order> ofRow) {
 
@@ -122,7 +123,7 @@ interface Lines extends Closeable {
                 PaymentLine.class,
                 PaymentLine::of);
 
-        /** By the names in a CSV file's head, in any order. Refuses a head that is neither's with an {@link IllegalArgumentException}. */
+        /** Detects the kind from a CSV header. Throws {@link IllegalArgumentException} if it matches neither. */
         static Kind ofHeader(List<String> header) {
             boolean isPayments = !header.contains("operation_key")
                     && (header.contains("captured_minor") || header.contains("provider_payment_id"));
@@ -135,7 +136,7 @@ interface Lines extends Closeable {
             return kind;
         }
 
-        /** By the fields of a JSON line; a line that tells nothing is read as a refund, and found faulty as such. */
+        /** Detects the kind from a JSON line. An unrecognizable line is read as a refund and then fails validation. */
         static Kind ofJson(String line) {
             try {
                 JsonNode fields = JsonMapper.shared().readTree(line);

@@ -10,29 +10,31 @@ import dev.refundfence.workflow.contract.RefundOrders;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What one line of a file asks for. */
+/** The refund or payment that one line of a file requests. */
 sealed interface Order {
 
-    /** The scope is the signature's; the rules want one, and any will do. */
+    /** Validation needs a scope, and any will do. The real scope comes from the signature. */
     String ANY_SCOPE = "file";
 
-    /** What names it for ever, for the application as for people. */
+    /** The idempotency key: the operation key or the payment id. */
     String key();
 
-    /** The field by which the answer names it. */
+    /** The response field that holds the key. */
     String keyField();
 
-    /** All that may not differ between two lines with the same key. */
-    String meaning();
+    /** The content that must be equal in two lines with the same key. */
+    String content();
 
-    /** What is wrong with it, with the field and the fix; null if it is well formed. The application judges by the same rules. */
+    /**
+     * Returns the validation error, with the field and the fix; null if valid. The application applies the same rules.
+     */
     @Nullable
     String fault();
 
-    /** The request, the same each time. */
+    /** The HTTP request, identical on every retry. */
     Call call();
 
-    /** A line that asks for a refund; the components are its fields in snake case. */
+    /** A refund line. The components are its fields, in snake case. */
     record RefundLine(
             String operationKey,
             String paymentId,
@@ -73,7 +75,7 @@ sealed interface Order {
         }
 
         @Override
-        public String meaning() {
+        public String content() {
             return paymentId + ' ' + amountMinor + ' ' + currency;
         }
 
@@ -82,7 +84,7 @@ sealed interface Order {
             RefundOrder order = new RefundOrder(
                     ANY_SCOPE, operationKey, paymentId, amountMinor, currency, reason, priority, metadata);
             return switch (RefundOrders.parse(order)) {
-                // The intake would say it too, but only after it had taken the lines before.
+                // The intake checks this too, but only after it has accepted the earlier lines.
                 case RefundOrders.Parsed parsed ->
                     amountMinor > 0 && amountMinor <= Money.MAX_MINOR
                             ? null
@@ -101,7 +103,7 @@ sealed interface Order {
         }
     }
 
-    /** A line that registers a payment; the components are its fields in snake case. */
+    /** A payment line. The components are its fields, in snake case. */
     record PaymentLine(
             String paymentId,
             String provider,
@@ -139,7 +141,7 @@ sealed interface Order {
         }
 
         @Override
-        public String meaning() {
+        public String content() {
             return provider + ' ' + providerAccount + ' ' + providerPaymentId + ' ' + capturedMinor + ' ' + currency;
         }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Looks up how each refund of a file stands now. It only reads. */
+/** Fetches the current state of each refund in a file. Read-only. */
 public final class Outcomes {
 
     private final Connection connection;
@@ -23,11 +23,12 @@ public final class Outcomes {
     private final Map<Long, String> refusals;
 
     /**
-     * How one line ended.
+     * The state of one line.
      *
-     * @param outcome the refund's state, or {@code not_accepted}, or {@code conflict} if its key names another refund
-     * @param code why it failed, waits or was refused; null if nothing is known
-     * @param refund the application's own answer; null unless it is this line's refund
+     * @param outcome the refund's state, {@code not_accepted}, or {@code conflict} if the key belongs to a different
+     *     refund
+     * @param code why it failed, waits or was refused; null if unknown
+     * @param refund the application's response; null unless it is this line's refund
      */
     public record Outcome(
             long line,
@@ -36,26 +37,26 @@ public final class Outcomes {
             @Nullable String code,
             @Nullable JsonNode refund) {
 
-        /** In one line. */
+        /** Returns this record as single-line JSON. */
         public String json() {
             return Json.write(this);
         }
     }
 
     /**
-     * Asks nothing yet.
+     * Creates the reader without sending a request.
      *
-     * @param patience how long to ask for one line
-     * @param refusals by line, why it was refused when it was sent: the application does not store every refusal
-     * @param news gets a few words before each wait, and an empty text after each answer
+     * @param retryFor how long to retry one line
+     * @param refusals refusal codes by line, from the result file; the application does not store every refusal
+     * @param progress gets a short message before each wait, and an empty string after each response
      */
-    public Outcomes(Connection connection, Duration patience, Map<Long, String> refusals, Consumer<String> news) {
+    public Outcomes(Connection connection, Duration retryFor, Map<Long, String> refusals, Consumer<String> progress) {
         this.connection = connection;
-        this.sender = new Sender(connection, patience, new Stop(), news);
+        this.sender = new Sender(connection, retryFor, new Stop(), progress);
         this.refusals = refusals;
     }
 
-    /** In the order of the file, which was checked before. */
+    /** Reports the lines in file order. The file must have passed {@link Check}. */
     public void forEach(InputFile input, Consumer<Outcome> report) throws IOException {
         try (Lines lines = input.lines()) {
             for (Line line = lines.next(); line != null; line = lines.next()) {
@@ -78,15 +79,15 @@ public final class Outcomes {
             throw new NoResponseException(
                     "no answer from " + connection.url() + " about line " + line + "; run the same command again");
         }
-        // Another service's 404, or that of an unknown path, does not say that the refund is missing.
+        // A 404 from another service or for an unknown path does not mean that the refund is missing.
         if (reply.code().equals("not_found") && !reply.detail().startsWith("nothing is served")) {
             return new Outcome(line, order.key(), "not_accepted", refusals.get(line), null);
         }
-        if (!reply.isGood() || !Verdict.isAbout(reply, order)) {
+        if (!reply.isSuccess() || !Verdict.isAbout(reply, order)) {
             throw new RefusedException("status " + reply.status() + " " + reply.code() + " about line " + line
                     + "; check REFUNDS_URL, REFUNDS_CLIENT and REFUNDS_SECRET");
         }
-        if (!Json.read(reply.body(), RefundLine.class).meaning().equals(order.meaning())) {
+        if (!Json.read(reply.body(), RefundLine.class).content().equals(order.content())) {
             return new Outcome(line, order.key(), "conflict", "operation_key_conflict", null);
         }
         JsonNode refund = reply.json();

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * The answers to one content of a file by one application, a line each, appended as they come: whoever dies loses what was in flight and no
- * more. Thread-safe.
+ * The results of submitting one file to one application. Each is appended as a line when it arrives, so a crash loses
+ * only the requests in flight. Thread-safe.
  */
 public final class ResultFile implements AutoCloseable {
 
@@ -34,11 +34,11 @@ public final class ResultFile implements AutoCloseable {
     }
 
     /**
-     * Whose answers these are: the first line. Other content, another application or another client has answers of its own.
+     * The first line of the file. Results are reused only if all three values match.
      *
-     * @param inputSha256 of the file that was sent
-     * @param url of the application
-     * @param client whose refunds they are
+     * @param inputSha256 the hash of the submitted file
+     * @param url the application's address
+     * @param client the caller's name
      */
     public record Head(String inputSha256, String url, String client) {}
 
@@ -50,11 +50,11 @@ public final class ResultFile implements AutoCloseable {
             @Nullable String detail) {}
 
     /**
-     * Goes on with the answers that are there, if they are about the same; others are kept aside, under the same name with a number.
+     * Continues an existing result file with the same head. One with a different head is renamed with a numeric suffix.
      *
-     * @param again set aside what is there in any case
-     * @param earlier counts the answers that stand
-     * @throws IllegalArgumentException if the file is another's, or another process is writing it
+     * @param again whether to rename an existing file even if its head matches
+     * @param earlier counts the lines that an earlier run got accepted
+     * @throws IllegalArgumentException if the path is not a result file, or another process is writing it
      */
     public static ResultFile open(Path path, Head head, boolean again, Tally earlier) throws IOException {
         if (Files.exists(path) && Files.size(path) > 0) {
@@ -73,7 +73,7 @@ public final class ResultFile implements AutoCloseable {
         return results;
     }
 
-    /** By line, the code of its last refusal; empty if there are no results with this head. Changes nothing. */
+    /** Returns each line's latest refusal code; empty if there are no results with this head. Read-only. */
     public static Map<Long, String> refusals(Path path, Head head) throws IOException {
         if (!Files.exists(path) || Files.size(path) == 0 || !head(path).equals(head)) {
             return Map.of();
@@ -91,7 +91,7 @@ public final class ResultFile implements AutoCloseable {
         return codes;
     }
 
-    /** Empty for a line that was written in part, as on a full disk. It is asked for again, which is always safe. */
+    /** Empty for a partly written line, as on a full disk. Its request is sent again, which is always safe. */
     private static Optional<Result> parse(String text) {
         try {
             return Optional.of(Json.read(text, Result.class));
@@ -107,7 +107,7 @@ public final class ResultFile implements AutoCloseable {
                 return Json.read(first, Head.class);
             }
         } catch (JacksonException broken) {
-            // As any other file that is not ours.
+            // Not a result file; refused below.
         }
         throw new IllegalArgumentException(
                 path + " holds no results of this command, and is left as it is; name another file with --results");
@@ -121,21 +121,21 @@ public final class ResultFile implements AutoCloseable {
         Files.move(path, path.resolveSibling(path.getFileName() + "." + number));
     }
 
-    /** Held until the file is closed, or its process is dead. */
+    /** The lock is held until the file is closed or the process ends. */
     private void lock(Path path) throws IOException {
         try {
             if (file.getChannel().tryLock() != null) {
                 return;
             }
         } catch (OverlappingFileLockException ours) {
-            // By another thread of this process.
+            // Locked by another thread of this process.
         }
         file.close();
         throw new IllegalArgumentException(
-                "another process is sending the same file and writes " + path + "; let it end");
+                "another process is sending the same file and writes " + path + "; wait for it to finish");
     }
 
-    /** What a dying process wrote half. */
+    /** Removes a partial last line left by a crash. */
     private void cutTornLine() throws IOException {
         long end = file.length();
         while (end > 0 && byteBefore(end) != '\n') {
@@ -150,7 +150,7 @@ public final class ResultFile implements AutoCloseable {
         return file.read();
     }
 
-    /** By the open file itself: to close another reader of it would give up the lock, as POSIX has it. */
+    /** Reads through the open file: under POSIX, closing a second descriptor would release the lock. */
     private void readTaken(Tally earlier) throws IOException {
         long end = file.getFilePointer();
         file.seek(0);
@@ -163,21 +163,21 @@ public final class ResultFile implements AutoCloseable {
     }
 
     private void readTaken(Result result, Tally earlier) {
-        Status what = Status.valueOf(result.answer().toUpperCase(Locale.ROOT));
-        // A refusal may end, because a payment was registered since: such lines are asked again.
-        if (what.isTaken() && !isTaken(result.line())) {
+        Status status = Status.valueOf(result.answer().toUpperCase(Locale.ROOT));
+        // Refused lines are sent again: the payment may have been registered since.
+        if (status.isTaken() && !isTaken(result.line())) {
             taken.set((int) result.line());
-            earlier.count(Answer.of(what));
+            earlier.count(Answer.of(status));
         }
     }
 
-    /** Whether the application was heard to have taken this line in. */
+    /** Whether an earlier run recorded this line as accepted. */
     boolean isTaken(long line) {
         return taken.get((int) line);
     }
 
     void add(Line.Good line, Answer answer) throws IOException {
-        append(new Result(line.number(), line.order().key(), answer.what().word(), answer.code(), answer.detail()));
+        append(new Result(line.number(), line.order().key(), answer.status().word(), answer.code(), answer.detail()));
     }
 
     private synchronized void append(Object record) throws IOException {

@@ -14,63 +14,65 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for an order until its answer is certain. The same request goes out each time, with the same key and a new signature: whatever became
- * of the copies before, one refund is all that can come of them. Thread-safe.
+ * Retries an order until it has a final result. Each retry has the same key and a new signature, so at most one refund
+ * is created. Thread-safe.
  */
 final class Sender {
 
     private static final Duration FIRST_WAIT = Duration.ofMillis(250);
-    private static final int MOST_DOUBLINGS = 5;
+    private static final int MAX_DOUBLINGS = 5;
 
     private final Connection connection;
-    private final Duration patience;
+    private final Duration retryFor;
     private final Stop stop;
-    private final Consumer<String> news;
+    private final Consumer<String> progress;
     private volatile long lastAnswer = System.nanoTime();
 
     /**
-     * @param patience how long to ask for one order
-     * @param stop is asked for here when the application has answered nobody for so long
-     * @param news gets a few words for people whenever there is to be a wait, and none when it is over
+     * Creates a sender.
+     *
+     * @param retryFor how long to retry one order
+     * @param stop requested here if no request at all got a response during that time
+     * @param progress gets a short message before each wait, and an empty string after each response
      */
-    Sender(Connection connection, Duration patience, Stop stop, Consumer<String> news) {
+    Sender(Connection connection, Duration retryFor, Stop stop, Consumer<String> progress) {
         this.connection = connection;
-        this.patience = patience;
+        this.retryFor = retryFor;
         this.stop = stop;
-        this.news = news;
+        this.progress = progress;
     }
 
-    /** The answer; null if there was none before the stop or the end of patience. */
+    /** Returns the result; null if a stop was requested or the retry time ran out. */
     @Nullable
-    Answer ask(Order order) {
+    Answer submit(Order order) {
         Reply reply = send(order.call());
-        return reply != null && Verdict.of(reply, order) instanceof Verdict.Final certain ? certain.answer() : null;
+        return reply != null && Verdict.of(reply, order) instanceof Verdict.Final result ? result.answer() : null;
     }
 
-    /** The first reply that is no reason to try again; null as above. */
+    /** Returns the first response that needs no retry; null if a stop was requested or the retry time ran out. */
     @Nullable
     Reply send(Call call) {
         long begun = System.nanoTime();
-        for (int tries = 0; !stop.isAsked(); tries++) {
-            Verdict.Retry again;
+        for (int tries = 0; !stop.isRequested(); tries++) {
+            Verdict.Retry retry;
             try {
                 Reply reply = connection.send(call);
-                again = Verdict.again(reply);
-                if (again == null) {
+                retry = Verdict.retry(reply);
+                if (retry == null) {
                     lastAnswer = System.nanoTime();
-                    news.accept("");
+                    progress.accept("");
                     return reply;
                 }
             } catch (NoResponseException unknown) {
-                again = new Verdict.Retry("no answer from " + connection.url(), null);
+                retry = new Verdict.Retry("no answer from " + connection.url(), null);
             }
-            Duration wait = wait(tries, again.retryAfter());
-            news.accept("(" + again.why() + ": asking again)");
-            if (Duration.ofNanos(System.nanoTime() - begun).plus(wait).compareTo(patience) > 0) {
+            Duration wait = wait(tries, retry.retryAfter());
+            progress.accept("(" + retry.why() + ": asking again)");
+            if (Duration.ofNanos(System.nanoTime() - begun).plus(wait).compareTo(retryFor) > 0) {
                 giveUp(begun);
                 return null;
             }
-            stop.comesWithin(wait);
+            stop.awaitStop(wait);
         }
         return null;
     }
@@ -78,27 +80,27 @@ final class Sender {
     private static Duration wait(int tries, @Nullable Duration askedFor) {
         return askedFor != null && askedFor.isPositive()
                 ? askedFor
-                : FIRST_WAIT.multipliedBy(1L << Math.min(tries, MOST_DOUBLINGS));
+                : FIRST_WAIT.multipliedBy(1L << Math.min(tries, MAX_DOUBLINGS));
     }
 
-    /** One order that gets no answer does not keep the others from theirs; an application that answers none does. */
+    /** Stops the whole run only if no other order got a response in the meantime. */
     private void giveUp(long begun) {
         if (lastAnswer - begun <= 0) {
-            stop.ask();
+            stop.request();
         }
     }
 
-    /** What one reply means for its line. */
+    /** What a response means for its line. */
     sealed interface Verdict {
 
-        /** The line has its answer. */
+        /** The line has its final result. */
         record Final(Answer answer) implements Verdict {}
 
         /**
-         * Nobody knows, or not now: the same again.
+         * The same request must be sent again.
          *
-         * @param why for people, in a few words
-         * @param retryAfter what the application asked for; null if nothing
+         * @param why a short reason for the progress display
+         * @param retryAfter the delay that the application requested; null for none
          */
         record Retry(String why, @Nullable Duration retryAfter) implements Verdict {}
 
@@ -108,47 +110,50 @@ final class Sender {
         int TOO_MANY_REQUESTS = 429;
         int FIRST_SERVER_FAULT = 500;
 
-        /** Bad request, conflict, too large, unprocessable: verdicts about the line itself, if the application's own code is there. */
+        /** Statuses that refuse the line itself, provided that the body has the application's problem code. */
         Set<Integer> ABOUT_THE_LINE = Set.of(400, 409, 413, 422);
 
-        /** Judges a reply; a {@link RefusedException} if no line will fare better: no credentials, or none of our applications. */
+        /**
+         * Classifies a response. Throws {@link RefusedException} if every line would fail: wrong credentials or
+         * address.
+         */
         static Verdict of(Reply reply, Order order) {
             int status = reply.status();
-            if (reply.isGood() && isAbout(reply, order)) {
+            if (reply.isSuccess() && isAbout(reply, order)) {
                 return new Final(Answer.of(status == CREATED ? Status.ACCEPTED : Status.REPLAYED));
             }
             if (ABOUT_THE_LINE.contains(status) && !reply.code().isEmpty()) {
-                Status what = reply.code().endsWith("_conflict") ? Status.CONFLICT : Status.REFUSED;
-                return new Final(new Answer(what, reply.code(), reply.detail()));
+                Status result = reply.code().endsWith("_conflict") ? Status.CONFLICT : Status.REFUSED;
+                return new Final(new Answer(result, reply.code(), reply.detail()));
             }
-            Retry again = again(reply);
-            if (again != null) {
-                return again;
+            Retry retry = retry(reply);
+            if (retry != null) {
+                return retry;
             }
             if (status == UNAUTHORIZED && !reply.code().isEmpty()) {
                 throw new RefusedException(reply.code() + ": " + reply.detail()
-                        + "; the order service is REFUNDS_CLIENT, and REFUNDS_SECRET is what it signs with");
+                        + "; check REFUNDS_CLIENT and its signing secret REFUNDS_SECRET");
             }
             throw new RefusedException("the answer to " + order.call() + " was status " + status
                     + " and not the application's: is REFUNDS_URL its address?");
         }
 
-        /** Null unless the same request may do better later. */
-        static @Nullable Retry again(Reply reply) {
+        /** Returns null unless a retry may succeed. */
+        static @Nullable Retry retry(Reply reply) {
             int status = reply.status();
-            // Something on the way sent the request twice: the first copy may have been carried out.
+            // A proxy sent the request twice, and the first copy may have been carried out.
             boolean isCopy = status == UNAUTHORIZED && reply.code().equals("replayed_request");
             return isCopy || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_FAULT
                     ? new Retry("status " + status + " " + reply.code(), retryAfter(reply))
                     : null;
         }
 
-        /** A page of somebody else's, with status 200, is no refund. */
+        /** Guards against a 200 from another service, such as a login page. */
         static boolean isAbout(Reply reply, Order order) {
             return reply.json().path(order.keyField()).asString("").equals(order.key());
         }
 
-        /** In seconds or as a date (RFC 9110); null if there is none that can be read. */
+        /** Parses seconds or a date (RFC 9110); null if the header is missing or invalid. */
         private static @Nullable Duration retryAfter(Reply reply) {
             String text = reply.headers().getFirst("Retry-After");
             if (text == null) {

@@ -4,49 +4,49 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Once asked for, nothing new is begun. Thread-safe. */
+/** A flag that keeps senders from starting new requests. Thread-safe. */
 public final class Stop {
 
-    private final CountDownLatch asked = new CountDownLatch(1);
+    private final CountDownLatch requested = new CountDownLatch(1);
 
-    /** May be called again. */
-    public void ask() {
-        asked.countDown();
+    /** Requests the stop. Idempotent. */
+    public void request() {
+        requested.countDown();
     }
 
-    boolean isAsked() {
-        return asked.getCount() == 0;
+    boolean isRequested() {
+        return requested.getCount() == 0;
     }
 
-    /** Waits so long, and no longer than until the stop; true if it came. */
-    boolean comesWithin(Duration wait) {
+    /** Waits for the given time or until the stop; returns true if stopped. */
+    boolean awaitStop(Duration wait) {
         try {
-            return asked.await(wait.toNanos(), TimeUnit.NANOSECONDS);
+            return requested.await(wait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
         }
     }
 
-    /** Ctrl-C and its like while something is being sent: the process ends, but not before what is in flight has its answer. */
+    /** Turns Ctrl-C and SIGTERM into a stop, and delays the exit until the requests in flight have finished. */
     public static final class Signals implements AutoCloseable {
 
         private final Stop stop = new Stop();
         private final CountDownLatch done = new CountDownLatch(1);
         private final Thread hook;
 
-        /** From now on a signal asks for the {@link #stop}. */
+        /** Installs the shutdown hook. */
         public Signals() {
             hook = new Thread(
                     () -> {
-                        stop.ask();
+                        stop.request();
                         await();
                     },
                     "stop-sending");
             Runtime.getRuntime().addShutdownHook(hook);
         }
 
-        /** What a signal asks for. */
+        /** The flag that a signal sets. */
         public Stop stop() {
             return stop;
         }
@@ -59,14 +59,14 @@ public final class Stop {
             }
         }
 
-        /** Everything is said: the process may end. */
+        /** Lets the process exit. */
         @Override
         public void close() {
             done.countDown();
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException ending) {
-                // The signal has come, and the hook did its work.
+                // The JVM is already shutting down.
             }
         }
     }

@@ -11,40 +11,40 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Several senders that share the lines of one file. */
+/** Sends the lines of one file on several threads. */
 public final class Submission {
 
     private final InputFile input;
     private final ResultFile results;
     private final Connection connection;
     private final int atOnce;
-    private final Duration patience;
+    private final Duration retryFor;
 
     /**
      * Prepares to send the lines that {@code results} does not record as accepted.
      *
      * @param atOnce number of concurrent requests
-     * @param patience how long to retry one line
+     * @param retryFor how long to retry one line
      */
-    public Submission(InputFile input, ResultFile results, Connection connection, int atOnce, Duration patience) {
+    public Submission(InputFile input, ResultFile results, Connection connection, int atOnce, Duration retryFor) {
         this.input = input;
         this.results = results;
         this.connection = connection;
         this.atOnce = atOnce;
-        this.patience = patience;
+        this.retryFor = retryFor;
     }
 
     /**
-     * Returns when every line has its answer, or after the stop as soon as nothing is in flight. What ends it early is thrown then.
+     * Returns when every line has been tried, or after a stop once nothing is in flight. Rethrows a sender's failure.
      *
-     * @param stop asked for from outside, or from here when nothing is answered any more
-     * @param tally counts the answers
-     * @param bar goes a step further with each
+     * @param stop requested by a signal, or here if the application stops responding
+     * @param tally counts the results
+     * @param bar advances with each result
      */
     public void run(Stop stop, Tally tally, Bar bar) throws IOException {
         try (Lines lines = input.lines();
                 ExecutorService senders = Executors.newFixedThreadPool(atOnce)) {
-            Sender sender = new Sender(connection, patience, stop, bar::say);
+            Sender sender = new Sender(connection, retryFor, stop, bar::say);
             Sending sending = new Sending(lines, sender, stop);
             List<Future<?>> all = Stream.<Future<?>>generate(() -> senders.submit(() -> sending.work(tally, bar)))
                     .limit(atOnce)
@@ -82,12 +82,12 @@ public final class Submission {
             this.stop = stop;
         }
 
-        /** What every sender does. Its fault is everybody's: without a place for answers, nothing more is asked. */
+        /** The loop of one sender. A failure stops all senders, because results may no longer be recorded. */
         @Nullable
         Void work(Tally tally, Bar bar) throws IOException {
             try {
                 for (Line.Good line = next(); line != null; line = next()) {
-                    Answer answer = sender.ask(line.order());
+                    Answer answer = sender.submit(line.order());
                     if (answer != null) {
                         results.add(line, answer);
                         tally.count(answer);
@@ -96,18 +96,18 @@ public final class Submission {
                 }
                 return null;
             } catch (IOException | RuntimeException e) {
-                stop.ask();
+                stop.request();
                 throw e;
             }
         }
 
         private synchronized Line.@Nullable Good next() {
-            while (!stop.isAsked()) {
+            while (!stop.isRequested()) {
                 Line line = lines.next();
-                // Nobody checked the new content, and its answers would stand as those to the old one.
+                // Changed content is not validated, and its results would be stored under the old hash.
                 if (line instanceof Line.Bad || !input.isUnchanged()) {
                     throw new IllegalArgumentException(
-                            "the file was changed while it was being sent; run the same command again for what it is now");
+                            "the file was changed while it was being sent; run the same command again to send the new content");
                 }
                 if (!(line instanceof Line.Good good)) {
                     return null;

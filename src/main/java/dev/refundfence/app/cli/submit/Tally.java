@@ -7,41 +7,41 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How many lines were answered how. Thread-safe. */
+/** Counts lines by result. Thread-safe. */
 public final class Tally {
 
-    private final Map<Row, Long> lines = new TreeMap<>(
-            Comparator.comparing(Row::what).thenComparing(Row::code, Comparator.nullsFirst(Comparator.naturalOrder())));
+    private final Map<Row, Long> lines = new TreeMap<>(Comparator.comparing(Row::status)
+            .thenComparing(Row::code, Comparator.nullsFirst(Comparator.naturalOrder())));
 
-    private record Row(Status what, @Nullable String code) {}
+    private record Row(Status status, @Nullable String code) {}
 
     /**
-     * One sum.
+     * The number of lines with one result.
      *
-     * @param code the refusals' code; null for what was taken in
+     * @param code the refusal code; null for accepted lines
      */
     public record Sum(String answer, @Nullable String code, long lines) {}
 
     synchronized void count(Answer answer) {
-        lines.merge(new Row(answer.what(), answer.code()), 1L, Long::sum);
+        lines.merge(new Row(answer.status(), answer.code()), 1L, Long::sum);
     }
 
-    /** One for each answer and code, what was taken in first. */
+    /** Returns one sum per result and code, accepted lines first. */
     public synchronized List<Sum> sums() {
         return lines.entrySet().stream()
-                .map(row -> new Sum(row.getKey().what().word(), row.getKey().code(), row.getValue()))
+                .map(row -> new Sum(row.getKey().status().word(), row.getKey().code(), row.getValue()))
                 .toList();
     }
 
-    /** Lines with any answer. */
+    /** Counts the lines with any result. */
     public synchronized long all() {
         return lines.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Lines that were refused or in conflict. */
+    /** Counts the lines that were refused or in conflict. */
     public synchronized long notTaken() {
         return lines.entrySet().stream()
-                .filter(row -> !row.getKey().what().isTaken())
+                .filter(row -> !row.getKey().status().isTaken())
                 .mapToLong(Map.Entry::getValue)
                 .sum();
     }

@@ -1,7 +1,4 @@
-/**
- * Sends what a file asks for, until every line has its answer: read in constant memory, checked before anything is sent, repeated with the
- * same keys, and resumed where it stopped.
- */
+/** Validates a file of refunds or payments, sends it with retries, and resumes an interrupted run. */
 @NullMarked
 package dev.refundfence.app.cli.submit;
 

@@ -35,15 +35,15 @@ class VerdictTest {
         "503, database_unavailable, again",
         "504, , again"
     })
-    void each_status_means_one_thing(int status, String code, String meaning) {
+    void each_status_means_one_thing(int status, String code, String content) {
         String body = code == null ? "{\"operation_key\": \"r-1\"}" : "{\"code\": \"" + code + "\"}";
 
-        String heard = switch (Verdict.of(reply(status, body, null), ORDER)) {
-            case Verdict.Final certain -> certain.answer().what().word();
+        String verdict = switch (Verdict.of(reply(status, body, null), ORDER)) {
+            case Verdict.Final result -> result.answer().status().word();
             case Verdict.Retry again -> "again";
         };
 
-        assertThat(heard).isEqualTo(meaning);
+        assertThat(verdict).isEqualTo(content);
     }
 
     @ParameterizedTest
