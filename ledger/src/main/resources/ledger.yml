@@ -1,11 +1,11 @@
-# The ledger's settings. Everything can be set from outside, as in any Spring application; what people need is below.
+# The ledger's settings. Each can be overridden, as in any Spring application.
 
 server:
   port: 8090
-  # Signatures keep others from calling and not from reading: nobody but this machine gets in unless someone says so.
+  # Signatures authenticate but do not encrypt, so the default is loopback only.
   address: 127.0.0.1
   error.include-message: never
-  # A body is in memory before its sender is known.
+  # Limits memory: a body is buffered before it is authenticated.
   tomcat.max-connections: 1000
 
 management:
@@ -16,7 +16,7 @@ management:
   endpoint.health:
     show-components: always
     probes.enabled: true
-    # Without its database the ledger can do nothing: a balancer must not send it anything.
+    # A load balancer must not route to a ledger without its database.
     group.readiness.include: readinessState,db
 
 spring:
@@ -30,17 +30,17 @@ spring:
     url: ${LEDGER_DB_URL:jdbc:mysql://127.0.0.1:3306/ledger}
     username: ${LEDGER_DB_USER:ledger}
     password: ${LEDGER_DB_PASSWORD:}
-    # Also for MariaDB: one driver, one measured behaviour.
+    # Also for MariaDB, so that only one driver needs testing.
     driver-class-name: com.mysql.cj.jdbc.Driver
     hikari:
       pool-name: ledger
       maximum-pool-size: 16
       connection-timeout: 3000
-      # Every statement stands in an explicit transaction: a timed-out autocommit write may be applied all the same.
+      # Explicit transactions only: a timed-out autocommit write may still be applied.
       auto-commit: false
       transaction-isolation: TRANSACTION_READ_COMMITTED
       data-source-properties:
-        # Both are endless by default. The second is longer than the lock wait, or waiting would look like a dead server.
+        # Both are unlimited by default. The second is longer than the lock wait, or waiting would look like a dead server.
         connectTimeout: 3000
         socketTimeout: 10000
         sessionVariables: innodb_lock_wait_timeout=2
@@ -60,9 +60,9 @@ spring:
   web.resources.add-mappings: false
 
 springdoc:
-  # The faults are left out: where the ledger counts, they do not exist.
+  # Leaves out fault injection, which does not exist in production.
   paths-to-match: /ledger/v1/**
-  # The errors are described call by call.
+  # The errors are described per endpoint.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
@@ -71,11 +71,11 @@ springdoc:
 
 logging.level:
   org.jooq.Constants: warn
-  # A start that fails is told once, in words; this one repeats it as a chain of bean names.
+  # StartRefusedAnalyzer prints a failed start; this logger would repeat it as a chain of bean names.
   org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
-  # A client that asks for what is not there gets a 404; that is no trouble of ours.
+  # A 404 is the client's error, not ours.
   org.springframework.web.servlet.PageNotFound: error
-  # Says at each start that MySQL is newer than Flyway knows; the tests run on that version.
+  # Warns at each start that MySQL is newer than Flyway knows; the tests run on that version.
   org.flywaydb.core.internal.database.base.Database: error
 ---
 spring.config.activate.on-profile: dev

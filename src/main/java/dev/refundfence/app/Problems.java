@@ -1,8 +1,8 @@
 package dev.refundfence.app;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Problem;
-import dev.refundfence.http.ProblemAnswers;
+import dev.refundfence.http.ProblemResponses;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import org.slf4j.Logger;
@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** Maps database failures to 503 responses for all endpoints. Every request is idempotent, so a retry is safe. */
 @RestControllerAdvice
-public class Problems extends ProblemAnswers {
+public class Problems extends ProblemResponses {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
 
@@ -25,7 +25,7 @@ public class Problems extends ProblemAnswers {
                 ? "all database connections are in use, and a part of the request may be done"
                 : "nobody knows whether it was stored";
         return respond(
-                CallProblem.DATABASE_UNAVAILABLE.with(why + "; send the same request again to learn it"),
+                RequestProblem.DATABASE_UNAVAILABLE.with(why + "; send the same request again to learn it"),
                 retryAfter(SOON));
     }
 }

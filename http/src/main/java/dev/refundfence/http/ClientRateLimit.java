@@ -1,12 +1,12 @@
 package dev.refundfence.http;
 
-/** How often a client may call. */
+/** Limits the request rate of each client. */
 @FunctionalInterface
 public interface ClientRateLimit {
 
-    /** For services that count nobody's calls. */
+    /** For services without a limit. */
     ClientRateLimit UNLIMITED = client -> {};
 
-    /** Counts a call of this client. Ends it with a {@link ProblemException} when it is one too many. */
+    /** Counts one request of this client; throws a {@link ProblemException} if it exceeds the limit. */
     void spend(String client);
 }

@@ -2,16 +2,26 @@ package dev.refundfence.http;
 
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import org.apache.catalina.connector.Request;
+import org.apache.catalina.connector.Response;
 import org.apache.catalina.core.StandardHost;
+import org.apache.catalina.valves.ErrorReportValve;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.tomcat.TomcatContextCustomizer;
 import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
-/** What the container refuses before or beside the controllers, in the same form as every other error. */
+/** Renders errors that arise outside the controllers as problems, like all other errors. */
 @RestController
 public class ErrorPage implements ErrorController {
 
@@ -24,17 +34,45 @@ public class ErrorPage implements ErrorController {
     @RequestMapping("${server.error.path:${error.path:/error}}")
     ResponseEntity<Problem> error(HttpServletRequest request) {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        return ProblemAnswers.respond(problem(status instanceof Integer number ? number : 404), new HttpHeaders());
+        return ProblemResponses.respond(problem(status instanceof Integer number ? number : 404), new HttpHeaders());
     }
 
     static Problem problem(int status) {
         return switch (status) {
-            case 404 -> CallProblem.NOT_FOUND.with("nothing is served here");
-            case 405 -> CallProblem.METHOD_NOT_ALLOWED.with("this path does not take this method");
+            case 404 -> RequestProblem.NOT_FOUND.with("nothing is served here");
+            case 405 -> RequestProblem.METHOD_NOT_ALLOWED.with("this path does not take this method");
             default ->
                 status < 500
-                        ? CallProblem.REQUEST_INVALID.with("the request is not well-formed HTTP")
-                        : CallProblem.INTERNAL_ERROR.with("this service failed; its log says where");
+                        ? RequestProblem.REQUEST_INVALID.with("the request is not well-formed HTTP")
+                        : RequestProblem.INTERNAL_ERROR.with("this service failed; its log says where");
         };
+    }
+
+    /**
+     * Renders errors that Tomcat raises before routing, such as an encoded slash in the path. Public because Tomcat instantiates it by
+     * name. Thread-safe.
+     */
+    public static final class ContainerProblems extends ErrorReportValve {
+
+        @Override
+        protected void report(Request request, Response response, @Nullable Throwable failure) {
+            boolean isError = HttpStatusCode.valueOf(response.getStatus()).isError();
+            if (!isError || response.getContentWritten() > 0 || !response.setErrorReported()) {
+                return;
+            }
+            Problem problem = ErrorPage.problem(response.getStatus());
+            response.setStatus(problem.status());
+            response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+            response.setCharacterEncoding(StandardCharsets.UTF_8);
+            try {
+                Writer writer = response.getReporter();
+                if (writer != null) {
+                    writer.write(JsonMapper.shared().writeValueAsString(problem));
+                    response.finishResponse();
+                }
+            } catch (IOException gone) {
+                // The client has disconnected.
+            }
+        }
     }
 }

@@ -27,7 +27,7 @@ public final class NoncePruning {
         try {
             nonces.prune(retention);
         } catch (DatabaseFailedException | CommitUnknownException outage) {
-            LOG.warn("old nonces were not deleted, the next round does it: {}", outage.getMessage());
+            LOG.warn("old nonces were not deleted; the next run retries: {}", outage.getMessage());
         }
     }
 }

@@ -2,24 +2,24 @@ package dev.refundfence.http;
 
 import java.time.Duration;
 
-/** Remembers the nonces of requests that were taken, across all instances. */
+/** Records the nonces of accepted requests, across all instances. */
 @FunctionalInterface
 public interface Nonces {
 
-    /** In characters; longer paths name nothing here. */
+    /** In characters; no resource has a longer path. */
     int LONGEST_PATH = 512;
 
-    /** Takes the nonce for ever; false if this client used it on this path before. What it throws ends the call. */
+    /** Records the nonce; false if this client already used it on this path. An exception fails the request. */
     boolean take(String client, String path, String nonce);
 
-    /** The same for a request that changes nothing, whose nonce a service may keep more cheaply. */
+    /** Like {@link #take} for a read-only request, whose nonce a service may store more cheaply. */
     default boolean takeForRead(String client, String path, String nonce) {
         return take(client, path, nonce);
     }
 
     /**
-     * How long a nonce must be remembered, where a signature may be as old as {@code window}. Twice the window: one that is dated ahead is taken
-     * until its own window ends. And a minute for the difference between the clock that judges a signature and the one that dates the nonce.
+     * How long a nonce must be kept. A signature dated {@code window} ahead stays valid for two windows. The extra minute covers the
+     * difference between the verifier's clock and the database's.
      */
     static Duration kept(Duration window) {
         return window.multipliedBy(2).plusMinutes(1);

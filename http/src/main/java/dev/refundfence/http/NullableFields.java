@@ -10,7 +10,7 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 
-/** Makes every component of a record a field that must be there, unless it is marked {@link Nullable}: the type says it once, for all. */
+/** Makes every record component a required JSON field, unless it is marked {@link Nullable}. */
 final class NullableFields extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

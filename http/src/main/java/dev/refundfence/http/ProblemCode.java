@@ -2,19 +2,19 @@ package dev.refundfence.http;
 
 import java.util.Locale;
 
-/** A stable code of a problem. Each service has an enum of its own beside {@link CallProblem}, which says what any signed call may meet. */
+/** A stable problem code. {@link RequestProblem} has the common ones; each service adds its own enum. */
 public interface ProblemCode {
 
     /** The constant's name; every enum has it. */
     String name();
 
-    /** The HTTP status that the code is told with. */
+    /** The HTTP status of the response. */
     int status();
 
-    /** The code in words, for people. */
+    /** A short description. */
     String title();
 
-    /** The code as callers see it. */
+    /** The code as it appears in responses. */
     default String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** Ends a call with a problem; thrown before anything is stored, or after it was rolled back. */
+/** Ends a request with a problem. Thrown before anything is stored, or after a rollback. */
 public final class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -13,26 +13,26 @@ public final class ProblemException extends RuntimeException {
     private final @Nullable Duration retryAfter;
 
     /**
-     * @param code which problem
+     * Without a Retry-After header.
+     *
      * @param detail a sentence that names the field and the fix
      */
     public ProblemException(ProblemCode code, String detail) {
         this(code, detail, null);
     }
 
-    /** {@code retryAfter}: when the same request may do better; null if never. */
+    /** With the time after which a retry may succeed; null if it never will. */
     public ProblemException(ProblemCode code, String detail, @Nullable Duration retryAfter) {
         super(code.word() + ": " + detail);
         this.problem = code.with(detail);
         this.retryAfter = retryAfter;
     }
 
-    /** What the caller is told. */
     public Problem problem() {
         return problem;
     }
 
     HttpHeaders headers() {
-        return retryAfter == null ? new HttpHeaders() : ProblemAnswers.retryAfter(retryAfter);
+        return retryAfter == null ? new HttpHeaders() : ProblemResponses.retryAfter(retryAfter);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The schema of a record as it is read and written here: names in snake case, and every field there unless null is allowed. */
+/** Builds a record's OpenAPI schema: names in snake case, and every field required unless it is nullable. */
 final class RecordSchema {
 
     private RecordSchema() {}
@@ -48,9 +48,9 @@ final class RecordSchema {
         }
         Class<?> plain = (Class<?>) type;
         if (plain.isEnum()) {
-            StringSchema words = new StringSchema();
-            Arrays.stream(plain.getEnumConstants()).map(String::valueOf).forEach(words::addEnumItem);
-            return words;
+            StringSchema values = new StringSchema();
+            Arrays.stream(plain.getEnumConstants()).map(String::valueOf).forEach(values::addEnumItem);
+            return values;
         }
         return switch (plain.getName()) {
             case "long", "java.lang.Long" -> new IntegerSchema().format("int64");

@@ -23,9 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
 /**
- * Bodies are taken at their word: a field that is unknown, given twice or missing, a fraction, or a number in quotes is
- * refused, because guessing what a caller meant is guessing about money. A record's component that is marked nullable may be left out. Safe for
- * use by many threads.
+ * Parses request bodies strictly, because amounts must never be guessed. It refuses unknown, duplicate and missing fields, fractions and
+ * quoted numbers. A nullable record component may be omitted. Thread-safe.
  */
 public final class StrictJson {
 
@@ -69,12 +68,13 @@ public final class StrictJson {
         return value;
     }
 
-    /** A refusal of a body; {@code detail} names the field and what it must be. */
+    /** The problem for an invalid body; {@code detail} names the field and what it must be. */
     public static ProblemException invalid(String detail) {
-        return new ProblemException(CallProblem.BODY_INVALID, detail);
+        return new ProblemException(RequestProblem.BODY_INVALID, detail);
     }
 
-    // The parser would guess UTF-16 and UTF-32 from the first bytes, and mend what is broken; JSON here is UTF-8.
+    // Only UTF-8 is accepted. The parser would guess UTF-16 and UTF-32 from the first bytes and repair invalid
+    // sequences.
     private static String text(byte[] body) {
         try {
             return StandardCharsets.UTF_8
@@ -122,7 +122,7 @@ public final class StrictJson {
     }
 
     private static String firstLine(JacksonException fault) {
-        // Behind the words stands where the reader was, which says nothing to whoever wrote the body.
+        // Drops the parser's position, which does not help the client.
         return fault.getOriginalMessage()
                 .lines()
                 .findFirst()

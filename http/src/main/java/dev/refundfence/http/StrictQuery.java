@@ -13,8 +13,8 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Refuses a query parameter that is repeated, or that the controller's method does not declare: an ignored filter would answer with the
- * wrong refunds. A method declares them by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
+ * Refuses a query parameter that is repeated, or that the controller's method does not declare: an ignored filter would return the wrong
+ * refunds. A method declares them by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
  *
  * <p>{@link RequestReader} checks signed requests, after their signature. Other paths register this as an interceptor. Thread-safe.
  */
@@ -61,6 +61,6 @@ public final class StrictQuery implements HandlerInterceptor {
     }
 
     private static ProblemException invalid(String name, String why) {
-        return new ProblemException(CallProblem.PARAMETER_INVALID, "the query parameter '" + name + "' " + why);
+        return new ProblemException(RequestProblem.PARAMETER_INVALID, "the query parameter '" + name + "' " + why);
     }
 }

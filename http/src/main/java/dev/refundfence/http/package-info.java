@@ -1,6 +1,4 @@
-/**
- * What everybody here does alike who takes signed calls: who calls, how a body is read, what a problem looks like, how it is documented.
- */
+/** Authentication, body parsing, error responses and OpenAPI documentation for signed HTTP requests. */
 @NullMarked
 package dev.refundfence.http;
 

@@ -7,7 +7,7 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a database on which a promise would not hold. Each look is one that a proxy or a server's settings can spoil. */
+/** Refuses to start on a database whose settings, or a proxy in front of it, would break the ledger's guarantees. */
 final class DatabaseCheck {
 
     private final DataSource database;
@@ -15,11 +15,11 @@ final class DatabaseCheck {
 
     DatabaseCheck(DataSource database, String address) {
         this.database = database;
-        // Settings and a user before the host could hold a password, and this goes into messages.
+        // The query string and the user info can contain a password, and the address appears in messages.
         this.address = address.replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
     }
 
-    /** The server is there, takes writes, and the session is READ COMMITTED in UTC. */
+    /** Checks that the server is reachable and writable, and that the session is READ COMMITTED in UTC. */
     void server() {
         try (Connection connection = database.getConnection()) {
             require(connection, "SELECT @@global.read_only", "0", "is read-only");
@@ -34,23 +34,23 @@ final class DatabaseCheck {
                     "0",
                     "does not run this session in UTC");
             connection.rollback();
-        } catch (SQLException trouble) {
-            throw refused("does not answer: " + reason(trouble), trouble);
+        } catch (SQLException failure) {
+            throw refused("does not answer: " + reason(failure), failure);
         }
     }
 
-    /** The tables are there; for a look at the books, which migrates nothing. */
+    /** Checks that the tables exist; for {@code verify}, which does not migrate. */
     void tables() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeQuery("SELECT 1 FROM wallet_tx LIMIT 1");
             connection.rollback();
-        } catch (SQLException trouble) {
-            throw refused("has no ledger to look at: " + reason(trouble), trouble);
+        } catch (SQLException failure) {
+            throw refused("has no ledger to look at: " + reason(failure), failure);
         }
     }
 
-    /** An UPDATE counts the rows that it matched, also when it changes nothing in them. Nothing of the try is kept. */
+    /** Checks that an UPDATE counts matched rows, not changed rows. The probe is rolled back. */
     void countsMatchedRows() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
@@ -61,8 +61,8 @@ final class DatabaseCheck {
             if (matched != 1) {
                 throw refused("counts changed rows instead of matched ones; is there a proxy before it?", null);
             }
-        } catch (SQLException trouble) {
-            throw refused("refuses a write: " + reason(trouble), trouble);
+        } catch (SQLException failure) {
+            throw refused("refuses a write: " + reason(failure), failure);
         }
     }
 
@@ -70,21 +70,21 @@ final class DatabaseCheck {
         return StartRefused.database("The ledger's database at " + address + " " + why, cause);
     }
 
-    /** The driver tells a refused connection in five lines; the innermost cause says it in two words. */
-    private static String reason(Throwable trouble) {
-        Throwable innermost = trouble;
+    /** The innermost cause has the shortest message; the driver's own runs to five lines. */
+    private static String reason(Throwable failure) {
+        Throwable innermost = failure;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();
         }
         return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");
     }
 
-    private void require(Connection connection, String question, String wanted, String otherwise) throws SQLException {
+    private void require(Connection connection, String query, String expected, String otherwise) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet answer = statement.executeQuery(question)) {
-            answer.next();
-            if (!wanted.equals(answer.getString(1))) {
-                throw refused(otherwise + " (" + question + " says " + answer.getString(1) + ")", null);
+                ResultSet result = statement.executeQuery(query)) {
+            result.next();
+            if (!expected.equals(result.getString(1))) {
+                throw refused(otherwise + " (" + query + " says " + result.getString(1) + ")", null);
             }
         }
     }

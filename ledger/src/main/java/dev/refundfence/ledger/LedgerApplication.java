@@ -9,8 +9,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The ledger. Without arguments it serves; with {@code verify} it recomputes the books and says what differs. Exit status:
- * 0 done, 1 the books differ or the start failed, for wrong settings too, 3 the database is not there or not fit.
+ * The ledger's entry point. It serves by default; with {@code verify} it recomputes the books and prints the differences. Exit status: 0
+ * success, 1 the books differ or the start failed (including wrong settings), 3 the database is unreachable or unsuitable.
  */
 @SpringBootApplication
 public class LedgerApplication {
@@ -28,8 +28,8 @@ public class LedgerApplication {
         }
         try {
             start(arguments);
-        } catch (StartRefused alreadyTold) {
-            System.exit(alreadyTold.exitCode());
+        } catch (StartRefused alreadyPrinted) {
+            System.exit(alreadyPrinted.exitCode());
         }
     }
 
@@ -37,7 +37,7 @@ public class LedgerApplication {
      * Starts the ledger inside this process; closing the context stops it.
      *
      * @param arguments settings as {@code --key=value}
-     * @throws StartRefused when the database is not there or not fit, or a setting is wrong
+     * @throws StartRefused if the database is unreachable or unsuitable, or a setting is wrong
      */
     public static ConfigurableApplicationContext start(String... arguments) {
         try {
@@ -47,7 +47,7 @@ public class LedgerApplication {
         }
     }
 
-    /** Whichever bean it was that said so, and however many wanted that bean. */
+    /** Unwraps a {@link StartRefused} from Spring's bean creation exceptions. */
     private static RuntimeException refusal(BeansException failed) {
         Throwable cause = failed;
         while (cause != null && !(cause instanceof StartRefused)) {
@@ -56,7 +56,7 @@ public class LedgerApplication {
         return cause instanceof StartRefused refused ? refused : failed;
     }
 
-    /** A configuration file of its own name: the ledger may share a class path with an application that has its own. */
+    /** Uses ledger.yml, because the ledger may share a class path with an application that has its own configuration file. */
     static SpringApplicationBuilder builder(WebApplicationType type) {
         return new SpringApplicationBuilder(LedgerApplication.class).web(type).properties("spring.config.name=ledger");
     }

@@ -60,7 +60,7 @@ class LedgerConfiguration {
     }
 
     @Bean
-    RequestReader calls(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
+    RequestReader requestReader(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
         return new RequestReader(
                 new RequestAuthenticator(settings.verifier(), nonces::take, ClientRateLimit.UNLIMITED, clock));
     }
@@ -76,18 +76,18 @@ class LedgerConfiguration {
     }
 
     @Bean
-    WebhookSender courier(Clock clock) {
+    WebhookSender webhookSender(Clock clock) {
         return new HttpWebhookSender(clock, WebhookSender.AT_MOST);
     }
 
-    /** Not beside a look at the books, which serves nobody. */
+    /** Not started for {@code verify}. */
     @Bean
     @ConditionalOnWebApplication
-    Relays relays(LedgerProperties.Checked settings, WebhookEvents events, WebhookSender courier) {
+    Relays relays(LedgerProperties.Checked settings, WebhookEvents events, WebhookSender sender) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
                         .map(client ->
-                                new Relay(client.getKey(), client.getValue(), events.of(client.getKey()), courier))
+                                new Relay(client.getKey(), client.getValue(), events.of(client.getKey()), sender))
                         .toList(),
                 events::prune);
     }
@@ -107,15 +107,15 @@ class LedgerConfiguration {
         return new DatabaseCheck(database, address);
     }
 
-    /** The server is looked at before the schema is touched, and the rows are counted after the tables are there. */
+    /** Checks the server before migrating; the row-count check needs the tables, so it runs afterwards. */
     @Bean
-    FlywayMigrationStrategy lookThenMigrate(DatabaseCheck check) {
+    FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
         return flyway -> {
             check.server();
             try {
                 flyway.migrate();
-            } catch (FlywayException trouble) {
-                throw check.refused("its tables cannot be brought up to date: " + trouble.getMessage(), trouble);
+            } catch (FlywayException failure) {
+                throw check.refused("its tables cannot be brought up to date: " + failure.getMessage(), failure);
             }
             check.countsMatchedRows();
         };

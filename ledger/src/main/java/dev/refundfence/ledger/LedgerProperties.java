@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Who may call and where it is told, and how old a signature may be.
+ * The ledger's clients and the signature window.
  *
  * @param clients by scope
  * @param signatureWindow how far a signature's time may be from ours, in both directions
@@ -28,15 +28,15 @@ record LedgerProperties(
         @DefaultValue("300s") Duration signatureWindow) {
 
     /**
-     * One caller.
+     * One client.
      *
-     * @param secrets one, or two while it changes from one to the other
-     * @param webhook where it wants to be told; null if nowhere
+     * @param secrets one, or two during a rotation
+     * @param webhook null if the client has none
      */
     record Client(
             @DefaultValue List<String> secrets, @Nullable Hook webhook) {
 
-        /** Without the secrets: a record that is printed by accident must not leak them. */
+        /** Omits the secrets, so that logging the record cannot leak them. */
         @Override
         public String toString() {
             return "Client[" + secrets.size() + " secrets, webhook=" + webhook + "]";
@@ -44,7 +44,7 @@ record LedgerProperties(
     }
 
     /**
-     * Where a client is told.
+     * A client's webhook.
      *
      * @param url its address
      * @param secret what the events are signed with, {@code whsec_…}
@@ -52,12 +52,12 @@ record LedgerProperties(
     record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
-        /** A variable of the environment that is set and empty says no more than one that is not set. */
+        /** An empty environment variable counts as unset. */
         boolean isSet() {
             return !url.isBlank() || !secret.isBlank();
         }
 
-        /** Without the secret, and without the address, which may hold one. */
+        /** Omits the secret and the address, which may contain a token. */
         @Override
         public String toString() {
             return isSet() ? "Hook[set]" : "Hook[not set]";
@@ -65,16 +65,16 @@ record LedgerProperties(
     }
 
     /**
-     * What the settings say.
+     * The validated settings.
      *
      * @param webhooks by scope, of those clients that have one
      */
     record Checked(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
     /**
-     * What these settings say.
+     * Validates the settings.
      *
-     * @throws StartRefused with all that is wrong with them
+     * @throws StartRefused listing every fault
      */
     Checked checked() {
         List<String> faults = new ArrayList<>();
@@ -109,12 +109,12 @@ record LedgerProperties(
         return webhooks;
     }
 
-    /** Null, and a fault more, if the text is not what it must be. */
-    private static <T> @Nullable T read(String key, String text, Function<String, T> reading, List<String> faults) {
+    /** Parses the text; if it is invalid, adds a fault and returns null. */
+    private static <T> @Nullable T read(String key, String text, Function<String, T> parser, List<String> faults) {
         try {
-            return reading.apply(text);
-        } catch (IllegalArgumentException wrong) {
-            faults.add(key + " " + wrong.getMessage());
+            return parser.apply(text);
+        } catch (IllegalArgumentException invalid) {
+            faults.add(key + " " + invalid.getMessage());
             return null;
         }
     }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Tells a refused start in two sentences instead of a stack trace. */
+/** Prints a refused start as a description and a fix instead of a stack trace. */
 class StartRefusedAnalyzer extends AbstractFailureAnalyzer<StartRefused> {
 
     @Override

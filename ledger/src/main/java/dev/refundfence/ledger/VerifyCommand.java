@@ -7,15 +7,15 @@ import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Recomputes the books beside a running ledger; it changes nothing, and migrates nothing. */
+/** Recomputes the books, also while a ledger is running. It writes and migrates nothing. */
 final class VerifyCommand {
 
     private VerifyCommand() {}
 
-    /** The exit status: 0 the books are right, 1 they are not, 3 the database is not there. */
+    /** Returns the exit status: 0 the books are correct, 1 they differ, 3 the database is unavailable. */
     static int run(String[] arguments, PrintStream out) {
         try (ConfigurableApplicationContext context = LedgerApplication.builder(WebApplicationType.NONE)
-                // Lazy, so that nothing of the service is made: to look at the books nobody needs to name clients.
+                // Lazy, so that the service's beans are not created and no clients need to be configured.
                 .properties(
                         "spring.flyway.enabled=false",
                         "spring.main.lazy-initialization=true",
@@ -25,7 +25,7 @@ final class VerifyCommand {
             DatabaseCheck check = context.getBean(DatabaseCheck.class);
             check.server();
             check.tables();
-            return tell(context.getBean(Audit.class).differences(), out);
+            return print(context.getBean(Audit.class).differences(), out);
         } catch (StartRefused refused) {
             out.println(refused.getMessage());
             out.println(refused.action());
@@ -33,7 +33,7 @@ final class VerifyCommand {
         }
     }
 
-    private static int tell(List<Difference> differences, PrintStream out) {
+    private static int print(List<Difference> differences, PrintStream out) {
         differences.forEach(out::println);
         out.println("differences: " + differences.size());
         return differences.isEmpty() ? 0 : 1;

@@ -1,4 +1,4 @@
-/** The ledger as a program of its own: start, configuration, command line. */
+/** The ledger's start-up, configuration and command line. */
 @NullMarked
 package dev.refundfence.ledger;
 

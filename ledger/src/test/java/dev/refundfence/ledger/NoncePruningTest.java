@@ -19,7 +19,7 @@ class NoncePruningTest {
     private final SeenNonces nonces = new SeenNonces(ledger.transactions());
     private final String client = TestLedger.freshScope();
 
-    /** Dated ahead by the whole window, a signature is taken for two of them; a clock's difference comes on top. */
+    /** A signature dated a whole window ahead is valid for two windows; the minute covers clock skew. */
     @Test
     void nonce_is_kept_for_two_windows_and_a_minute() throws SQLException {
         seen("needed", 610);
@@ -30,7 +30,7 @@ class NoncePruningTest {
     }
 
     @Test
-    void ledger_at_work_prunes_by_itself() {
+    void running_ledger_schedules_its_pruning() {
         assertThat(ledger.beans(ScheduledAnnotationBeanPostProcessor.class))
                 .flatExtracting(ScheduledAnnotationBeanPostProcessor::getScheduledTasks)
                 .extracting(task -> task.getTask().toString())

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads from the settings what a client signs with, and says all that is wrong with it at once. */
+/** Reads a client's signing secrets from the settings and collects all faults. */
 public final class ClientSecrets {
 
     private static final Pattern SCOPE = Pattern.compile("[a-z0-9-]{1,64}");
@@ -12,12 +12,12 @@ public final class ClientSecrets {
     private ClientSecrets() {}
 
     /**
-     * The secrets of one client, those that can be read.
+     * Returns the valid secrets of one client.
      *
-     * @param clients where the clients stand in the settings
+     * @param clients the settings prefix of the clients
      * @param scope the client's name there
-     * @param texts one, or two while it changes from one to the other
-     * @param faults gets a line for each fault, with the key and the fix and without a secret
+     * @param texts one, or two during a rotation
+     * @param faults receives one line per fault, naming the key and the fix but never a secret
      */
     public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> faults) {
         String key = clients + "." + scope;
@@ -31,8 +31,8 @@ public final class ClientSecrets {
         for (String text : texts) {
             try {
                 secrets.add(SigningSecret.of(text));
-            } catch (IllegalArgumentException wrong) {
-                faults.add(key + ".secrets: " + wrong.getMessage());
+            } catch (IllegalArgumentException invalid) {
+                faults.add(key + ".secrets: " + invalid.getMessage());
             }
         }
         return secrets;

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import org.greenbytes.http.sfv.ByteSequenceItem;
 
-/** The header {@code Content-Digest} (RFC 9530), in the one form that the profile takes: SHA-256 alone. */
+/** The header {@code Content-Digest} (RFC 9530), in the only form that the profile accepts: SHA-256. */
 final class ContentDigest {
 
     private ContentDigest() {}

@@ -1,8 +1,10 @@
 package dev.refundfence.signature;
 
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.Set;
 
-/** The names of the one profile: what a signature must look like, to the letter. Anything else is not verified, it is refused. */
+/** The only accepted signature format, a profile of RFC 9421. A signature in any other format is refused. */
 final class Profile {
 
     static final String LABEL = "sig1";
@@ -14,5 +16,21 @@ final class Profile {
     static final String ALG = "alg";
     static final Set<String> PARAMETERS = Set.of(CREATED, NONCE, KEY_ID, ALG);
 
+    private static final int MIN_NONCE_LENGTH = 16;
+    private static final int MAX_NONCE_LENGTH = 64;
+    private static final int NONCE_BYTES = 24;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     private Profile() {}
+
+    /** A random nonce, by which the server detects a replayed request. */
+    static String newNonce() {
+        byte[] bytes = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(bytes);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    static boolean isNonce(String text) {
+        return text.length() >= MIN_NONCE_LENGTH && text.length() <= MAX_NONCE_LENGTH;
+    }
 }

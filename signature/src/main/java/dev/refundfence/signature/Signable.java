@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a request that a signature covers: what gives it its meaning, and nothing that a proxy may change on the way. The host is
- * not among them, so two environments must not share secrets.
+ * The parts of a request that a signature covers: everything that determines its effect, and nothing that a proxy may change. The host
+ * is not covered, so two environments must not share secrets.
  *
  * @param method in capitals
- * @param path as it stands in the request line, still percent-encoded
- * @param query as it stands there, without the question mark; null if there is none
- * @param contentDigest the header; null if the request has none, which only one without a body may
+ * @param path as in the request line, still percent-encoded
+ * @param query as in the request line, without the question mark; null if there is none
+ * @param contentDigest the header; null if the request has none, which is allowed only without a body
  * @param idempotencyKey the header; null if the request has none
  */
 public record Signable(
@@ -48,7 +48,7 @@ public record Signable(
         return components;
     }
 
-    /** What is signed (RFC 9421, section 2.5). {@code parameters}: the value of {@code @signature-params}. */
+    /** The signature base (RFC 9421, section 2.5). {@code parameters} is the value of {@code @signature-params}. */
     String base(String parameters) {
         StringBuilder base = new StringBuilder();
         components()

@@ -3,30 +3,44 @@ package dev.refundfence.signature;
 import dev.refundfence.signature.Verdict.Refused;
 import dev.refundfence.signature.Verdict.Verified;
 import dev.refundfence.signature.Verdict.Why;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.greenbytes.http.sfv.ByteSequenceItem;
+import org.greenbytes.http.sfv.InnerList;
+import org.greenbytes.http.sfv.IntegerItem;
+import org.greenbytes.http.sfv.Item;
+import org.greenbytes.http.sfv.ListElement;
+import org.greenbytes.http.sfv.Parameters;
+import org.greenbytes.http.sfv.Parametrizable;
+import org.greenbytes.http.sfv.ParseException;
+import org.greenbytes.http.sfv.Parser;
+import org.greenbytes.http.sfv.StringItem;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the requests of known callers. Immutable and thread-safe. */
+/** Verifies the requests of known clients. Immutable and thread-safe. */
 public final class SignatureVerifier {
 
-    /** The new and the old one, while a caller changes from one to the other. */
+    /** The old and the new secret during a rotation. */
     public static final int MAX_SECRETS = 2;
 
-    // An unknown caller costs as much time as a known one, so that nobody learns from it who is known.
-    private static final List<SigningSecret> NOBODYS = List.of(SigningSecret.of(Nonces.fresh() + Nonces.fresh()));
+    // An unknown client is checked against a dummy secret, so that timing does not reveal which clients exist.
+    private static final List<SigningSecret> DUMMY_SECRETS =
+            List.of(SigningSecret.of(Profile.newNonce() + Profile.newNonce()));
 
     private final Map<String, List<SigningSecret>> secrets;
     private final Duration window;
 
     /**
-     * @param secrets by the caller's scope, one or two each
+     * Creates a verifier for these clients.
+     *
+     * @param secrets by the client's scope, one or two each
      * @param window how far a signature's {@code created} may be from now, in both directions
-     * @throws IllegalArgumentException if a caller has no secret or more than two, naming it
+     * @throws IllegalArgumentException if a client has no secret or more than two
      */
     public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration window) {
         this.secrets = secrets.entrySet().stream()
@@ -42,44 +56,105 @@ public final class SignatureVerifier {
         return List.copyOf(given);
     }
 
-    /** The two headers of a signature, as they came; null for one that did not. */
+    /** The two signature headers as received; null if missing. */
     public record Headers(@Nullable String input, @Nullable String signature) {}
 
     /**
-     * Asks, in this order: are the headers there, is all of it right, is it of now.
+     * Checks, in this order, that the headers are present, the signature is valid, and it has not expired.
      *
-     * @param body the request's, raw; empty for none
+     * @param body the raw body; empty if there is none
      */
     public Verdict verify(Signable request, Headers headers, byte[] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
             return new Refused(Why.SIGNATURE_MISSING);
         }
-        Presented presented = Presented.read(request, headers.input(), headers.signature());
-        if (presented == null || !isSigned(request, presented) || !isItsBody(request, body)) {
+        ParsedSignature parsed = ParsedSignature.read(request, headers.input(), headers.signature());
+        if (parsed == null || !isSigned(request, parsed) || !digestMatches(request, body)) {
             return new Refused(Why.SIGNATURE_INVALID);
         }
-        Duration age = Duration.between(presented.created(), now).abs();
+        Duration age = Duration.between(parsed.created(), now).abs();
         return age.compareTo(window) > 0
                 ? new Refused(Why.SIGNATURE_EXPIRED)
-                : new Verified(presented.keyId(), presented.nonce());
+                : new Verified(parsed.keyId(), parsed.nonce());
     }
 
-    private boolean isSigned(Signable request, Presented presented) {
-        String base = request.base(presented.parameters());
-        byte[] given = new byte[presented.signature().remaining()];
-        presented.signature().duplicate().get(given);
-        boolean known = secrets.containsKey(presented.keyId());
+    private boolean isSigned(Signable request, ParsedSignature parsed) {
+        String base = request.base(parsed.parameters());
+        byte[] given = new byte[parsed.signature().remaining()];
+        parsed.signature().duplicate().get(given);
+        boolean known = secrets.containsKey(parsed.keyId());
         boolean matches = false;
-        for (SigningSecret secret : secrets.getOrDefault(presented.keyId(), NOBODYS)) {
+        for (SigningSecret secret : secrets.getOrDefault(parsed.keyId(), DUMMY_SECRETS)) {
             matches |= MessageDigest.isEqual(secret.sign(base), given);
         }
         return known && matches;
     }
 
-    // The signature covers the digest only; without this the body could be another one.
-    private static boolean isItsBody(Signable request, byte[] body) {
+    // The signature covers only the digest, so the digest must be checked against the body.
+    private static boolean digestMatches(Signable request, byte[] body) {
         return request.contentDigest() == null
                 ? body.length == 0
                 : request.contentDigest().equals(ContentDigest.of(body));
+    }
+
+    /**
+     * A signature that matches the profile but is not yet verified.
+     *
+     * @param parameters the covered names and parameters, as they appear in the signature base
+     */
+    private record ParsedSignature(
+            Instant created, String nonce, String keyId, String parameters, ByteBuffer signature) {
+
+        /** Parses both headers; null if they do not match the profile for this request. */
+        static @Nullable ParsedSignature read(Signable request, String input, String signature) {
+            try {
+                return only(input) instanceof InnerList covered
+                                && only(signature) instanceof ByteSequenceItem bytes
+                                && isBare(bytes)
+                                && covers(covered, request)
+                        ? of(covered, bytes.get())
+                        : null;
+            } catch (ParseException broken) {
+                return null;
+            }
+        }
+
+        private static @Nullable ParsedSignature of(InnerList covered, ByteBuffer signature) {
+            Parameters parameters = covered.getParams();
+            return parameters.keySet().equals(Profile.PARAMETERS)
+                            && parameters.get(Profile.CREATED) instanceof IntegerItem created
+                            && parameters.get(Profile.NONCE) instanceof StringItem nonce
+                            && parameters.get(Profile.KEY_ID) instanceof StringItem keyId
+                            && parameters.get(Profile.ALG) instanceof StringItem algorithm
+                            && algorithm.get().equals(Profile.ALGORITHM)
+                            && Profile.isNonce(nonce.get())
+                    ? new ParsedSignature(
+                            Instant.ofEpochSecond(created.getAsLong()),
+                            nonce.get(),
+                            keyId.get(),
+                            covered.serialize(),
+                            signature)
+                    : null;
+        }
+
+        /** The member under the profile's label, if there is no other. */
+        private static @Nullable ListElement<?> only(String header) {
+            var members = Parser.parseDictionary(header).get();
+            return members.size() == 1 ? members.get(Profile.LABEL) : null;
+        }
+
+        // Exactly these, in this order: a signature without the key or the digest would also be valid for another
+        // request.
+        private static boolean covers(InnerList covered, Signable request) {
+            return covered.get().stream().allMatch(item -> item instanceof StringItem && isBare(item))
+                    && covered.get().stream()
+                            .<Object>map(Item::get)
+                            .toList()
+                            .equals(List.copyOf(request.components().keySet()));
+        }
+
+        private static boolean isBare(Parametrizable<?> item) {
+            return item.getParams().isEmpty();
+        }
     }
 }

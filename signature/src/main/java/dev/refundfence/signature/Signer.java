@@ -11,13 +11,13 @@ import org.greenbytes.http.sfv.Item;
 import org.greenbytes.http.sfv.Parameters;
 import org.greenbytes.http.sfv.StringItem;
 
-/** Signs the requests of one caller. A request that is sent again is signed again. Immutable and thread-safe. */
+/** Signs the requests of one client. Each retry must be signed again. Immutable and thread-safe. */
 public final class Signer {
 
     private final String keyId;
     private final SigningSecret secret;
 
-    /** {@code keyId}: the caller's scope, by which the called finds the secret. */
+    /** {@code keyId} is the client's scope, by which the server finds the secret. */
     public Signer(String keyId, SigningSecret secret) {
         this.keyId = keyId;
         this.secret = secret;
@@ -25,11 +25,11 @@ public final class Signer {
 
     /** The headers to add, for a request that is sent now: {@code Signature-Input}, {@code Signature}, and the digest if it has a body. */
     public Map<String, String> sign(Signable request) {
-        return sign(request, Instant.now(), Nonces.fresh());
+        return sign(request, Instant.now(), Profile.newNonce());
     }
 
     /**
-     * As {@link #sign(Signable)}, with what is otherwise taken from clock and chance.
+     * As {@link #sign(Signable)}, with a given time and nonce.
      *
      * @param created to the second
      * @param nonce of 16 to 64 characters, never used before

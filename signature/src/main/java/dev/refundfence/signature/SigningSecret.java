@@ -6,10 +6,10 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** What a caller and the called share. Never printed. Immutable and thread-safe. */
+/** A secret shared by a client and a server. Never printed. Immutable and thread-safe. */
 public final class SigningSecret {
 
-    /** As long as the hash: a shorter key is the weakest part of the signature. */
+    /** The length of the hash; a shorter key would weaken the signature. */
     public static final int MIN_BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -21,7 +21,7 @@ public final class SigningSecret {
     }
 
     /**
-     * The text's UTF-8 bytes as they stand are the key.
+     * Uses the text's UTF-8 bytes as the key, without decoding.
      *
      * @throws IllegalArgumentException if it has fewer than {@link #MIN_BYTES} of them; the text is not in the message
      */

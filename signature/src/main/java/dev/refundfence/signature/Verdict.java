@@ -2,28 +2,28 @@ package dev.refundfence.signature;
 
 import java.util.Locale;
 
-/** What became of a signature. */
+/** The result of verifying a signature. */
 public sealed interface Verdict {
 
     /**
-     * The caller is who it says, and the request is as it was signed. Whether it was played before is not asked here.
+     * The client is authentic and the request is unchanged. Replays are not checked here.
      *
-     * @param keyId the caller's scope
-     * @param nonce to be refused if this caller used it on this path before
+     * @param keyId the client's scope
+     * @param nonce must be refused if this client already used it on this path
      */
     record Verified(String keyId, String nonce) implements Verdict {}
 
-    /** Not to be obeyed. Says nothing about which callers there are. */
+    /** The request must be refused. The reason does not reveal which clients exist. */
     record Refused(Why why) implements Verdict {}
 
-    /** Why not, in the order in which it is asked. */
+    /** The reasons, in the order in which they are checked. */
     enum Why {
-        /** One of the two headers is not there. */
+        /** One of the two headers is missing. */
         SIGNATURE_MISSING("sign the request: it lacks the header Signature-Input or Signature"),
-        /** Not of the profile, of an unknown caller, under another secret, or about another request. */
+        /** Wrong format, unknown client, wrong secret, or signed for another request. */
         SIGNATURE_INVALID(
                 "the signature does not match this request; see \"Signed requests\" in the documentation for what is covered"),
-        /** Made too long ago, or too far ahead. */
+        /** Created too long ago, or too far in the future. */
         SIGNATURE_EXPIRED("the signature's created is too far from the time here; sign again, and check the clock");
 
         private final String advice;
@@ -32,12 +32,12 @@ public sealed interface Verdict {
             this.advice = advice;
         }
 
-        /** The stable code that callers see. */
+        /** The stable code that clients see. */
         public String code() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** What to do about it, for the caller. */
+        /** The fix, for the client. */
         public String advice() {
             return advice;
         }

@@ -2,12 +2,12 @@ package dev.refundfence.signature;
 
 import java.util.Base64;
 
-/** What webhooks are signed with, as Standard Webhooks writes it. */
+/** Parses a webhook signing secret in the Standard Webhooks format. */
 public final class WebhookSecret {
 
     private static final String PREFIX = "whsec_";
 
-    // Both of the convention: shorter ones can be guessed, longer ones are no keys but mistakes.
+    // The limits that Standard Webhooks specifies.
     private static final int MIN_BYTES = 24;
     private static final int MAX_BYTES = 64;
 
@@ -16,7 +16,7 @@ public final class WebhookSecret {
     /**
      * The bytes of a secret, written {@code whsec_} and base64.
      *
-     * @throws IllegalArgumentException saying what a secret must be; this one is not in the message
+     * @throws IllegalArgumentException if it is invalid; the message does not contain it
      */
     public static byte[] of(String text) {
         byte[] bytes = decoded(text);

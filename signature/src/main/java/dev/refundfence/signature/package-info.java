@@ -1,4 +1,4 @@
-/** Signs HTTP requests and verifies them: one profile of RFC 9421, the same for everybody who calls and is called. */
+/** Signs and verifies HTTP requests with one fixed profile of RFC 9421. */
 @NullMarked
 package dev.refundfence.signature;
 

@@ -46,7 +46,7 @@ class SignatureTest {
     }
 
     @Test
-    void signed_request_is_verified_and_tells_its_caller_and_its_nonce() {
+    void signed_request_is_verified_with_its_client_and_nonce() {
         assertThat(verifier.verify(order, signed, BODY, NOW)).isEqualTo(new Verified("shop", NONCE));
     }
 
@@ -105,7 +105,7 @@ class SignatureTest {
         }
     }
 
-    /** Each byte once as its neighbour, and once with its highest bit turned. */
+    /** Two variants per byte: lowest bit flipped, and highest bit flipped. */
     private static List<byte[]> oneByteChanged(byte[] all) {
         List<byte[]> changed = new ArrayList<>();
         for (int i = 0; i < all.length; i++) {
@@ -126,7 +126,7 @@ class SignatureTest {
     }
 
     @Test
-    void request_without_either_header_is_told_so() {
+    void request_without_either_header_is_refused_as_missing() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
                 .isEqualTo(refused(Why.SIGNATURE_MISSING));
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
@@ -157,7 +157,7 @@ class SignatureTest {
         assertThat(verified || verdict.equals(refused(Why.SIGNATURE_EXPIRED))).isTrue();
     }
 
-    /** Signed with the right secret over exactly what they say, and still not of the profile. */
+    /** Correctly signed with the right secret, but not in the profile's format. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -190,7 +190,7 @@ class SignatureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0123456789abcdef0123456789abcde"})
-    void secret_that_is_empty_or_short_is_refused_without_being_told(String text) {
+    void secret_that_is_empty_or_short_is_refused_without_being_printed(String text) {
         assertThatThrownBy(() -> SigningSecret.of(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 32 bytes")

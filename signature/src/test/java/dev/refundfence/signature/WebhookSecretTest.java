@@ -17,13 +17,13 @@ class WebhookSecretTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "whsec_", "whsec_none-of-base64!", "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0"})
-    void secret_of_another_form_is_refused_without_being_told(String secret) {
+    void secret_of_another_form_is_refused_without_being_printed(String secret) {
         refused(secret);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {23, 65})
-    void secret_that_is_too_short_or_too_long_is_refused_without_being_told(int bytes) {
+    void secret_that_is_too_short_or_too_long_is_refused_without_being_printed(int bytes) {
         refused("whsec_" + base64(bytes));
     }
 

@@ -10,7 +10,7 @@ public final class CommitUnknownException extends RuntimeException {
 
     CommitUnknownException(Throwable cause) {
         super(
-                "the answer to a COMMIT was lost, so it may have been committed or not: ask again with the same identity",
+                "a COMMIT was not acknowledged, so it may or may not have been committed: retry with the same key",
                 cause);
     }
 }

@@ -65,7 +65,7 @@ public abstract class TransactionRunner {
                 if (tries >= maxTries(errorCode(e))) {
                     throw failure(e);
                 }
-                LOG.info("transaction rolled back by the server (error {}), round {}", errorCode(e), tries);
+                LOG.info("transaction rolled back by the server (error {}), try {}", errorCode(e), tries);
             } catch (SQLException e) {
                 throw failure(e);
             }
@@ -146,7 +146,7 @@ public abstract class TransactionRunner {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.warn("a connection could not be given back to its pool, which replaces it", e);
+            LOG.warn("a connection could not be returned to its pool, which replaces it", e);
         }
     }
 

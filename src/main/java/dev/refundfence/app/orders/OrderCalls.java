@@ -2,9 +2,9 @@ package dev.refundfence.app.orders;
 
 import dev.refundfence.app.orders.PaymentsController.PaymentAnswer;
 import dev.refundfence.app.orders.RefundsController.PageAnswer;
-import dev.refundfence.http.CallProblem;
-import dev.refundfence.http.DocumentedCall;
+import dev.refundfence.http.EndpointDoc;
 import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.RequestProblem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +50,8 @@ final class OrderCalls {
             List.of(new HistoryAnswer.Observation(
                     "send", 1L, "succeeded", "gq3dcmbsgu4tqnrzgi2dmobr", "OK", 1500L, "TWD", true, DONE)));
 
-    static final List<DocumentedCall> ALL = List.of(
-            new DocumentedCall(
+    static final List<EndpointDoc> ALL = List.of(
+            new EndpointDoc(
                     "PaymentsController.register",
                     "Register a captured payment; repeating the request returns its current state",
                     new PaymentsController.PaymentBody("ledger", null, "wallet-7/order-1001", 4500, "TWD"),
@@ -63,23 +63,23 @@ final class OrderCalls {
                             OrderProblem.CURRENCY_INVALID,
                             OrderProblem.AMOUNT_INVALID,
                             OrderProblem.PAYMENT_CONFLICT)),
-            new DocumentedCall(
+            new EndpointDoc(
                     "PaymentsController.show",
                     "Get a payment with its balance and its newest refunds",
                     null,
                     false,
                     PAYMENT,
                     ANSWERED,
-                    codes(CallProblem.NOT_FOUND)),
-            new DocumentedCall(
+                    codes(RequestProblem.NOT_FOUND)),
+            new EndpointDoc(
                     "PaymentsController.dispute",
                     "Set or clear a payment's dispute; a disputed payment is not refunded",
                     new PaymentsController.DisputeBody(true),
                     false,
                     PAYMENT,
                     ANSWERED,
-                    codes(CallProblem.NOT_FOUND)),
-            new DocumentedCall(
+                    codes(RequestProblem.NOT_FOUND)),
+            new EndpointDoc(
                     "RefundsController.ask",
                     "Request a refund; safe to repeat with the same Idempotency-Key",
                     new RefundsController.RefundBody("pay-1001", 1500, "TWD", "damaged on arrival", null, null),
@@ -95,23 +95,23 @@ final class OrderCalls {
                             OrderProblem.PAYMENT_DISPUTED,
                             OrderProblem.EXCEEDS_REFUNDABLE,
                             OrderProblem.DAILY_LIMIT_EXCEEDED)),
-            new DocumentedCall(
+            new EndpointDoc(
                     "RefundsController.show",
                     "Get a refund",
                     null,
                     false,
                     REFUND,
                     ANSWERED,
-                    codes(CallProblem.NOT_FOUND)),
-            new DocumentedCall(
+                    codes(RequestProblem.NOT_FOUND)),
+            new EndpointDoc(
                     "RefundsController.history",
                     "Get a refund's state changes, provider calls and evidence",
                     null,
                     false,
                     HISTORY,
                     ANSWERED,
-                    codes(CallProblem.NOT_FOUND)),
-            new DocumentedCall(
+                    codes(RequestProblem.NOT_FOUND)),
+            new EndpointDoc(
                     "RefundsController.list",
                     "List refunds, newest first, page by page",
                     null,
@@ -119,7 +119,7 @@ final class OrderCalls {
                     new PageAnswer(List.of(REFUND), "4711"),
                     ANSWERED,
                     codes()),
-            new DocumentedCall(
+            new EndpointDoc(
                     "RefundsController.cancel",
                     "Cancel a refund that was never sent",
                     null,
@@ -127,7 +127,7 @@ final class OrderCalls {
                     REFUND,
                     ANSWERED,
                     codes(
-                            CallProblem.NOT_FOUND,
+                            RequestProblem.NOT_FOUND,
                             OrderProblem.ALREADY_BEGUN,
                             OrderProblem.ALREADY_CLOSED,
                             OrderProblem.IN_PROGRESS)));

@@ -2,7 +2,7 @@ package dev.refundfence.app.orders;
 
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
-import dev.refundfence.http.DocumentedCalls;
+import dev.refundfence.http.EndpointDocs;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
@@ -87,7 +87,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    DocumentedCalls ordersCalls() {
-        return new DocumentedCalls(OrderCalls.ALL);
+    EndpointDocs ordersCalls() {
+        return new EndpointDocs(OrderCalls.ALL);
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRefusal;
@@ -60,7 +60,7 @@ class PaymentsController {
 
     @PutMapping
     ResponseEntity<PaymentAnswer> register(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Call<PaymentBody> call = requests.read(request, PaymentBody.class);
+        RequestReader.Request<PaymentBody> call = requests.read(request, PaymentBody.class);
         return switch (registrations.register(parsed(call.scope(), paymentId, call.body()))) {
             case RegisterAnswer.Registered r ->
                 ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment(), null));
@@ -79,7 +79,7 @@ class PaymentsController {
 
     @PostMapping("/dispute")
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
-        RequestReader.Call<DisputeBody> call = requests.read(request, DisputeBody.class);
+        RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
         Optional<StoredPayment> stored = payments.dispute(
                 new Scope(call.scope()), named(paymentId), call.body().disputed());
         return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)), null);
@@ -123,7 +123,7 @@ class PaymentsController {
     }
 
     private static ProblemException notFound(String paymentId) {
-        return new ProblemException(CallProblem.NOT_FOUND, "this client has no payment " + paymentId);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no payment " + paymentId);
     }
 
     /**

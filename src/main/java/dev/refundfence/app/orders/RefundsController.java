@@ -1,7 +1,7 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
@@ -55,7 +55,7 @@ class RefundsController {
 
     @PostMapping
     ResponseEntity<RefundAnswer> ask(HttpServletRequest request) {
-        RequestReader.KeyedCall<RefundBody> call = requests.readKeyed(request, RefundBody.class);
+        RequestReader.KeyedRequest<RefundBody> call = requests.readKeyed(request, RefundBody.class);
         RefundAnswer answer = intake.accept(order(call));
         return ResponseEntity.status(answer.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
                 .body(answer);
@@ -97,7 +97,7 @@ class RefundsController {
         return intake.cancel(key(requests.client(request), operationKey));
     }
 
-    private static RefundOrder order(RequestReader.KeyedCall<RefundBody> call) {
+    private static RefundOrder order(RequestReader.KeyedRequest<RefundBody> call) {
         RefundBody body = call.body();
         return new RefundOrder(
                 call.scope(),
@@ -125,7 +125,7 @@ class RefundsController {
     }
 
     static ProblemException notFound(String operationKey) {
-        return new ProblemException(CallProblem.NOT_FOUND, "this client has no refund " + operationKey);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no refund " + operationKey);
     }
 
     /** A page of refunds, newest first. {@code nextCursor} is left out on the last one. */
@@ -169,7 +169,7 @@ class RefundsController {
                 return USUAL_PAGE;
             }
             if (given < 1 || given > RefundQueries.LONGEST_PAGE) {
-                throw new ProblemException(CallProblem.PARAMETER_INVALID, wrong);
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, wrong);
             }
             return given;
         }
@@ -203,7 +203,7 @@ class RefundsController {
             try {
                 return text == null ? null : reading.apply(text);
             } catch (IllegalArgumentException unreadable) {
-                throw new ProblemException(CallProblem.PARAMETER_INVALID, must);
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, must);
             }
         }
     }

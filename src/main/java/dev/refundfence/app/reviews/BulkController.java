@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;
@@ -117,7 +117,8 @@ class BulkController {
                 reviews.proposals(ids).stream().collect(Collectors.toMap(ProposalSummary::id, proposal -> proposal));
         return ids.stream()
                 .map(id -> Optional.ofNullable(found.get(id))
-                        .orElseThrow(() -> new ProblemException(CallProblem.NOT_FOUND, "there is no proposal " + id)))
+                        .orElseThrow(
+                                () -> new ProblemException(RequestProblem.NOT_FOUND, "there is no proposal " + id)))
                 .toList();
     }
 

@@ -4,8 +4,8 @@ import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.reviews.ReviewService.FourEyes;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.store.review.Resolutions;
@@ -189,7 +189,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         static @Nullable Problem changesAreJson(HttpServletRequest request) {
             return request.getMethod().equals("GET") || RequestReader.isJson(request.getContentType())
                     ? null
-                    : CallProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
+                    : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
         }
 
         /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */

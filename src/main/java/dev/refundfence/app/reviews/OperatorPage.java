@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.review.Reviews;
 import java.time.DateTimeException;
@@ -52,6 +52,6 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
     }
 
     static ProblemException invalid(String what) {
-        return new ProblemException(CallProblem.PARAMETER_INVALID, what);
+        return new ProblemException(RequestProblem.PARAMETER_INVALID, what);
     }
 }

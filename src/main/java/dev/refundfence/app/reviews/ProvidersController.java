@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.RateLimits;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
@@ -106,7 +106,7 @@ class ProvidersController {
         ProviderControl now = controls.of(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(
-                    CallProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
+                    RequestProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
         }
         return now;
     }

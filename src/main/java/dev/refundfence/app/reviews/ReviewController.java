@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.OperationKey;
@@ -66,7 +66,7 @@ class ReviewController {
         RefundKey key = key(scope, operationKey);
         RefundDetails details = refunds.details(key);
         if (details == null) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
         return OperatorJson.write(details);
     }
@@ -120,7 +120,7 @@ class ReviewController {
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
     static RefundKey key(String scope, String operationKey) {
         if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund of this name");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund of this name");
         }
         return new RefundKey(new Scope(scope), new OperationKey(operationKey));
     }

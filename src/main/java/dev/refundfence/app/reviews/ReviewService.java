@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.WorkflowWaker;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
@@ -55,7 +55,7 @@ final class ReviewService {
         body.wanted();
         Reviews.Snapshot standing = reviews.snapshot(key);
         if (standing == null) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
         Proposal.Moved moved = body.moved();
         Proposal proposal = new Proposal(
@@ -131,7 +131,7 @@ final class ReviewService {
                 throw new ProblemException(
                         OperatorProblem.OWN_RESOLUTION, "another person must approve what you proposed");
             case NotFound none ->
-                throw new ProblemException(CallProblem.NOT_FOUND, "there is no resolution of this id");
+                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no resolution of this id");
         };
     }
 

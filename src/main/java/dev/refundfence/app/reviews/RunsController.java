@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.Runs;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.query.RefundQueries;
@@ -50,7 +50,7 @@ class RunsController {
                 "reason", RequestReader.readBody(request, UnwedgeBody.class).reason());
         RefundKey key = ReviewController.key(scope, operationKey);
         if (refunds.find(key) == null) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "there is no refund " + key);
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
         try {
             boolean ended = runs.replace(refunds.request(key), operator.getName() + ": " + why);

@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
@@ -55,7 +55,7 @@ class SettlementController {
     String take(@PathVariable String provider, HttpServletRequest request, Principal operator) throws IOException {
         ProviderGateway gateway = providers.find(provider);
         if (gateway == null) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "no provider is configured under this name");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name");
         }
         SettlementBody body = RequestReader.readBody(request, SettlementBody.class);
         EvidenceSource source = new EvidenceSource(provider, gateway.account(), false);

@@ -2,8 +2,8 @@ package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.Dispute;
@@ -48,13 +48,14 @@ class WebhookController {
     ResponseEntity<Void> take(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "no provider of this name sends webhooks here");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
         byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
         switch (endpoint.reader().read(headers(request), body)) {
             case WebhookMessage.Forged forged -> {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
-                throw new ProblemException(CallProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
+                throw new ProblemException(
+                        RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {

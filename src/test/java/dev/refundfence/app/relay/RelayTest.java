@@ -67,11 +67,11 @@ class RelayTest {
     @Test
     void event_whose_receiver_fails_after_taking_it_comes_again_and_the_next_one_only_after_it() {
         scene.acceptedAndCancelled("refund-1");
-        receiver.manner = Receiver.status(500);
+        receiver.behaviour = Receiver.status(500);
         relay.round();
         assertThat(relay.round()).isFalse();
         assertThat(scene.standings()).containsExactly("refund.accepted waiting 1", "refund.cancelled waiting 0");
-        receiver.manner = Receiver.status(204);
+        receiver.behaviour = Receiver.status(204);
         scene.pauseIsOver();
         while (relay.round()) {}
         assertThat(types()).containsExactly("refund.accepted", "refund.accepted", "refund.cancelled");
@@ -81,12 +81,12 @@ class RelayTest {
     @Test
     void event_that_three_days_did_not_deliver_is_dead_lets_the_next_one_go_and_can_be_sent_once_more() {
         scene.acceptedAndCancelled("refund-1");
-        receiver.manner = Receiver.status(500);
+        receiver.behaviour = Receiver.status(500);
         relay.round();
         scene.triedForDays(3);
         scene.pauseIsOver();
         relay.round();
-        receiver.manner = Receiver.status(204);
+        receiver.behaviour = Receiver.status(204);
         while (relay.round()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted dead 2", "refund.cancelled delivered 1");
         UndeliveredEvents desk = new UndeliveredEvents(scene.transactions);
@@ -133,7 +133,7 @@ class RelayTest {
     private void twoInstancesTell(int refunds) throws InterruptedException {
         int events = 3;
         Set<String> refused = ConcurrentHashMap.newKeySet();
-        receiver.manner = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);
+        receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);
         List<Relays> instances = Stream.generate(() -> new Relays(List.of(scene.relay(receiver, courier)), age -> {}))
                 .limit(2)
                 .toList();

@@ -51,7 +51,7 @@ class EventsIT {
         house.close();
         shop.close();
 
-        receiver.manner = Receiver.status(204);
+        receiver.behaviour = Receiver.status(204);
     }
 
     @Test
@@ -59,13 +59,13 @@ class EventsIT {
     @Tag("crashes")
     void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
         CompletableFuture<Void> killed = new CompletableFuture<>();
-        receiver.manner = Receiver.after(killed);
+        receiver.behaviour = Receiver.after(killed);
         asksFor("killed-1");
         awaitsHeard("killed-1", "refund.accepted");
         shop.awaitsState("killed-1", "succeeded");
 
         stack.killApplication();
-        receiver.manner = Receiver.status(204);
+        receiver.behaviour = Receiver.status(204);
         killed.complete(null);
         shop.eventsWaited("30 SECOND");
         stack.startApplication();
@@ -75,12 +75,12 @@ class EventsIT {
 
     @Test
     void event_that_was_given_up_is_listed_and_sent_once_more_by_the_command_line() {
-        receiver.manner = Receiver.status(503);
+        receiver.behaviour = Receiver.status(503);
         asksFor("dead-1");
         awaitsHeard("dead-1", "refund.accepted");
         shop.eventsWaited("3 DAY");
         shop.awaits("a dead event", "dead-1", () -> refunds("events").contains("dead-1"));
-        receiver.manner = Receiver.status(204);
+        receiver.behaviour = Receiver.status(204);
 
         assertThat(refunds("events")).contains("refund.accepted", "HTTP 503", "exit " + ExitStatus.DONE);
         assertThat(refunds("events", "--redrive", "all")).contains("--reason", "exit " + ExitStatus.USAGE);

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An event that was taken in order to send it.
+ * An event that a relay has taken for delivery.
  *
  * @param id the webhook-id, the same in every try
- * @param type what it tells, as receivers see it
- * @param happened when it became true
- * @param data what it tells of, JSON
- * @param tries how often it was taken, this time included
- * @param age for how long it is owed, by the clock of its source
+ * @param type the event type, as receivers see it
+ * @param happened when the event occurred
+ * @param data the payload, JSON
+ * @param tries how often it was taken, including this time
+ * @param age how long it has awaited delivery, by the clock of its source
  */
 public record DueEvent(String id, String type, Instant happened, String data, int tries, Duration age) {
 

@@ -3,27 +3,21 @@ package dev.refundfence.http.webhook;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The events for one receiver, wherever they are kept. Several relays may take from the same ones, in one process or in many. Called by many
- * threads at once.
- */
+/** The stored events for one receiver. Several relays, in one process or many, may share them. Must be thread-safe. */
 public interface EventSource {
 
-    /**
-     * Events that are due, each to be tried now; empty if none is. Nobody else gets them before {@code hold} is over, and then they are due
-     * again.
-     */
+    /** Takes due events and hides them from other relays for {@code hold}, after which they are due again. Empty if none is due. */
     List<DueEvent> take(int atMost, Duration hold);
 
-    /** It arrived, whoever else is trying it by now. */
+    /** Marks the event as delivered, even if another relay has taken it since. */
     void delivered(DueEvent event);
 
-    /** It did not arrive and is due again later, unless somebody took it since or it arrived all the same. */
-    void later(DueEvent event, String trouble, Duration delay);
+    /** Schedules a retry, unless the event was delivered or taken again since. */
+    void later(DueEvent event, String error, Duration delay);
 
-    /** It did not arrive and is not tried any more, unless somebody took it since or it arrived all the same. */
-    void dead(DueEvent event, String trouble);
+    /** Stops retrying, unless the event was delivered or taken again since. */
+    void dead(DueEvent event, String error);
 
-    /** Whether that exception, of one of these methods, only says that the events are out of reach for a while. */
+    /** Whether an exception from one of these methods means only that the storage is temporarily unavailable. */
     boolean isOutage(RuntimeException failure);
 }

@@ -9,7 +9,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Posts events. Follows no redirect: what is meant for one receiver is not carried to another. Thread-safe. */
+/** Posts events. Redirects are not followed, so an event cannot reach another receiver. Thread-safe. */
 public final class HttpWebhookSender implements WebhookSender {
 
     private static final Duration CONNECT = Duration.ofSeconds(3);
@@ -20,24 +20,24 @@ public final class HttpWebhookSender implements WebhookSender {
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
     private final Clock clock;
-    private final Duration patience;
+    private final Duration timeout;
 
-    /** {@code patience}: until the answer's headers are there, connecting included. */
-    public HttpWebhookSender(Clock clock, Duration patience) {
+    /** The {@code timeout} runs until the response headers arrive, and includes connecting. */
+    public HttpWebhookSender(Clock clock, Duration timeout) {
         this.clock = clock;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
     public Tried send(Webhook webhook, DueEvent event) {
         try {
-            HttpResponse<InputStream> answer = http.send(
-                    webhook.request(event, clock.instant()).timeout(patience).build(), BodyHandlers.ofInputStream());
-            // The status says all. The body is not read, however long it is and however slowly it comes.
-            answer.body().close();
-            return answer.statusCode() / 100 == 2 ? new Arrived() : new Failed("HTTP " + answer.statusCode());
+            HttpResponse<InputStream> response = http.send(
+                    webhook.request(event, clock.instant()).timeout(timeout).build(), BodyHandlers.ofInputStream());
+            // Only the status matters. The body is not read, because it could be endless or slow.
+            response.body().close();
+            return response.statusCode() / 100 == 2 ? new Arrived() : new Failed("HTTP " + response.statusCode());
         } catch (HttpTimeoutException slow) {
-            return new Failed("no answer within " + patience.toSeconds() + " s");
+            return new Failed("no answer within " + timeout.toSeconds() + " s");
         } catch (IOException broken) {
             return new Failed("no answer: " + broken.getClass().getSimpleName());
         } catch (InterruptedException stopped) {

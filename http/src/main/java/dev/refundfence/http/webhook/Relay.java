@@ -10,15 +10,15 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries the events of one receiver, a page at a time. Every instance has one: whoever takes an event first tries it. Thread-safe. */
+/** Delivers the events of one receiver, a page at a time. Every instance runs one; the first to take an event sends it. Thread-safe. */
 public final class Relay {
 
-    /** So many are sent at once. */
+    /** How many events are sent concurrently. */
     public static final int PAGE = 20;
 
     /**
-     * How long an event that was taken is kept from the other relays. A page is sent all at once, so one try is all that it must outlast,
-     * with the waiting for a thread and a connection around it. A relay that dies costs no more than this.
+     * How long a taken event is hidden from other relays, and so the longest delay if a relay dies. A page is sent concurrently, so this
+     * must cover one try plus the wait for a thread and a connection.
      */
     public static final Duration HOLD = WebhookSender.AT_MOST.multipliedBy(3);
 
@@ -27,25 +27,25 @@ public final class Relay {
     private final String receiver;
     private final Webhook webhook;
     private final EventSource events;
-    private final WebhookSender courier;
+    private final WebhookSender sender;
 
-    /** {@code receiver}: its name in logs. */
-    public Relay(String receiver, Webhook webhook, EventSource events, WebhookSender courier) {
+    /** {@code receiver} is the name used in logs. */
+    public Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
         this.receiver = receiver;
         this.webhook = webhook;
         this.events = events;
-        this.courier = courier;
+        this.sender = sender;
     }
 
     /**
-     * Tries what is due, a page at most, and returns when it knows what became of it. True if it tried any: then there may be more, or what
-     * had to wait for these. While the events are out of reach it says so and is false.
+     * Sends at most one page of due events and waits for the results. Returns true if it tried any, since more may then be due. If the
+     * source is unavailable, logs that and returns false.
      */
     public boolean round() {
         try {
             List<DueEvent> page = events.take(PAGE, HOLD);
-            try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
-                page.forEach(event -> together.execute(() -> carry(event)));
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                page.forEach(event -> threads.execute(() -> deliver(event)));
             }
             return !page.isEmpty();
         } catch (RuntimeException failure) {
@@ -54,19 +54,19 @@ public final class Relay {
         }
     }
 
-    private void carry(DueEvent event) {
+    private void deliver(DueEvent event) {
         try {
-            switch (courier.send(webhook, event)) {
+            switch (sender.send(webhook, event)) {
                 case Arrived arrived -> events.delivered(event);
-                case Failed failed -> failed(event, failed.trouble());
+                case Failed failed -> failed(event, failed.error());
             }
         } catch (RuntimeException failure) {
-            // Whether it arrived or not, it is due again after the hold.
+            // Delivered or not, the event is due again after the hold.
             report("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
         }
     }
 
-    /** An outage needs no stack trace, each second anew. */
+    /** Logs an outage without a stack trace, because it repeats every second. */
     private void report(String what, RuntimeException failure) {
         if (events.isOutage(failure)) {
             LOG.warn("{}: {}", what, failure.getMessage());
@@ -75,21 +75,42 @@ public final class Relay {
         }
     }
 
-    private void failed(DueEvent event, String trouble) {
+    private void failed(DueEvent event, String error) {
         Optional<Duration> delay = Backoff.after(event.tries(), event.age());
         if (delay.isPresent()) {
-            events.later(event, trouble, delay.get());
+            events.later(event, error, delay.get());
             LOG.warn(
                     "Webhook event {} of {} not delivered (try {}): {}; again in {}",
                     event.id(),
                     receiver,
                     event.tries(),
-                    trouble,
+                    error,
                     delay.get());
         } else {
-            events.dead(event, trouble);
-            LOG.error(
-                    "Webhook event {} of {} given up after {} tries: {}", event.id(), receiver, event.tries(), trouble);
+            events.dead(event, error);
+            LOG.error("Webhook event {} of {} given up after {} tries: {}", event.id(), receiver, event.tries(), error);
+        }
+    }
+
+    /** The retry schedule for failed deliveries. */
+    static final class Backoff {
+
+        /** How long an event is retried; covers a receiver that is down over a weekend. */
+        static final Duration LIFE = Duration.ofDays(3);
+
+        private static final Duration FIRST = Duration.ofSeconds(5);
+        private static final Duration LONGEST = Duration.ofHours(1);
+
+        // 5 s doubled ten times is more than an hour; more doublings would only overflow.
+        private static final int DOUBLINGS = 10;
+
+        private Backoff() {}
+
+        /** The delay before the next try: 5 s, doubling up to an hour. Empty if the event would then be older than {@link #LIFE}. */
+        static Optional<Duration> after(int tries, Duration age) {
+            Duration doubled = FIRST.multipliedBy(1L << Math.min(tries - 1, DOUBLINGS));
+            Duration delay = doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
+            return age.plus(delay).compareTo(LIFE) <= 0 ? Optional.of(delay) : Optional.empty();
         }
     }
 }

@@ -9,35 +9,35 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * The relays of this instance, a thread for each receiver: a slow receiver holds up no other's events. They start when everything else is
- * there and end before anything goes; what is on its way is waited for.
+ * Runs this instance's relays, one thread per receiver, so a slow receiver delays no other. They start last and stop first; stopping
+ * waits for deliveries in progress.
  */
 public final class Relays implements SmartLifecycle {
 
     private static final long PAUSE_MILLIS = 1_000;
 
-    // Long enough for a person to look for an event that a receiver misses.
+    // Long enough for an operator to look for an event that a receiver missed.
     private static final Duration KEEP = Duration.ofDays(30);
 
     private final List<Relay> relays;
-    private final Consumer<Duration> forget;
+    private final Consumer<Duration> deleteOlderThan;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile List<Thread> running = List.of();
 
-    /** {@code forget}: deletes the events that are older than that, whoever they were for and whatever became of them. */
-    public Relays(List<Relay> relays, Consumer<Duration> forget) {
+    /** {@code deleteOlderThan} deletes old events of all receivers, delivered or not. */
+    public Relays(List<Relay> relays, Consumer<Duration> deleteOlderThan) {
         this.relays = List.copyOf(relays);
-        this.forget = forget;
+        this.deleteOlderThan = deleteOlderThan;
     }
 
     @Override
     public void start() {
         running = relays.stream()
-                .map(relay -> Thread.ofVirtual().name("webhooks").start(() -> carryOn(relay)))
+                .map(relay -> Thread.ofVirtual().name("webhooks").start(() -> runUntilStopped(relay)))
                 .toList();
     }
 
-    private void carryOn(Relay relay) {
+    private void runUntilStopped(Relay relay) {
         long pause = PAUSE_MILLIS;
         while (!stopsWithin(pause)) {
             pause = relay.round() ? 0 : PAUSE_MILLIS;
@@ -60,7 +60,7 @@ public final class Relays implements SmartLifecycle {
             for (Thread thread : running) {
                 thread.join();
             }
-        } catch (InterruptedException impatient) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         running = List.of();
@@ -73,6 +73,6 @@ public final class Relays implements SmartLifecycle {
 
     @Scheduled(initialDelay = 1, fixedDelay = 60, timeUnit = TimeUnit.MINUTES)
     void prune() {
-        forget.accept(KEEP);
+        deleteOlderThan.accept(KEEP);
     }
 }

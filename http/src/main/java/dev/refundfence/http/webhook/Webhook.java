@@ -9,10 +9,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a client wants to be told, and the secret by which it knows that it was us. Never printed: an address may hold a token. Immutable and
- * thread-safe.
- */
+/** A receiver's address and signing secret. Neither is ever printed, since an address may contain a token. Immutable and thread-safe. */
 public final class Webhook {
 
     private final URI address;
@@ -24,9 +21,9 @@ public final class Webhook {
     }
 
     /**
-     * The address as it is written.
+     * Parses an address.
      *
-     * @throws IllegalArgumentException saying what an address must be; this one is not in the message
+     * @throws IllegalArgumentException if it is invalid; the message does not contain it
      */
     public static URI address(String url) {
         try {
@@ -50,7 +47,7 @@ public final class Webhook {
         }
     }
 
-    /** A request that tells the event, signed at that time. */
+    /** Builds the request that delivers the event, signed at that time. */
     HttpRequest.Builder request(DueEvent event, Instant at) {
         try {
             String body = event.body();

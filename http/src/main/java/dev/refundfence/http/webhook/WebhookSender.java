@@ -2,7 +2,7 @@ package dev.refundfence.http.webhook;
 
 import java.time.Duration;
 
-/** Carries one event to its receiver, once. Called with no transaction open and no lock held, by many threads at once. */
+/** Makes one attempt to deliver an event. Called with no transaction open and no lock held. Must be thread-safe. */
 public interface WebhookSender {
 
     /** The longest that one try takes. */
@@ -11,16 +11,16 @@ public interface WebhookSender {
     /** Returns within {@link #AT_MOST}. */
     Tried send(Webhook webhook, DueEvent event);
 
-    /** What became of a try. */
+    /** The result of one try. */
     sealed interface Tried {}
 
-    /** The receiver answered 2xx. */
+    /** The receiver responded with 2xx. */
     record Arrived() implements Tried {}
 
     /**
-     * Anything else; it may have arrived all the same.
+     * Any other result; the event may still have arrived.
      *
-     * @param trouble in a few words, for people
+     * @param error a short description for operators
      */
-    record Failed(String trouble) implements Tried {}
+    record Failed(String error) implements Tried {}
 }

@@ -1,7 +1,4 @@
-/**
- * Webhooks out, for whoever keeps events: signed, at least once, again with growing pauses, given up in the end. In which order they may be
- * sent is the business of their {@link dev.refundfence.http.webhook.EventSource}.
- */
+/** Delivers signed webhooks at least once, with exponential backoff and a time limit. */
 @NullMarked
 package dev.refundfence.http.webhook;
 

@@ -2,6 +2,7 @@ package dev.refundfence.http.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.http.webhook.Relay.Backoff;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

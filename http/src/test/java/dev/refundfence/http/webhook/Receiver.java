@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A receiver's own server, which takes webhooks and believes only what the convention's library verifies. */
+/** A webhook receiver that accepts only what the Standard Webhooks library verifies. */
 public final class Receiver implements AutoCloseable {
 
     public static final String SECRET = "whsec_"
@@ -38,34 +38,34 @@ public final class Receiver implements AutoCloseable {
         }
     }
 
-    /** What it does with what it hears. */
-    public interface Manner {
+    /** How the receiver responds. */
+    public interface Behaviour {
         void answer(HttpExchange exchange) throws IOException;
     }
 
-    /** Answers with a status and no body. */
-    public static Manner status(int status) {
+    /** Responds with a status and no body. */
+    public static Behaviour status(int status) {
         return exchange -> exchange.sendResponseHeaders(status, -1);
     }
 
-    /** Sends the client elsewhere. */
-    public static Manner redirect(URI elsewhere) {
+    /** Responds with a redirect. */
+    public static Behaviour redirect(URI elsewhere) {
         return exchange -> {
             exchange.getResponseHeaders().set("Location", elsewhere.toString());
             exchange.sendResponseHeaders(307, -1);
         };
     }
 
-    /** Says nothing until that is done. */
-    public static Manner after(CompletableFuture<?> event) {
+    /** Delays the response until {@code event} completes. */
+    public static Behaviour after(CompletableFuture<?> event) {
         return exchange -> {
             event.join();
             exchange.sendResponseHeaders(204, -1);
         };
     }
 
-    /** Answers 200 and then talks without an end. */
-    public static Manner endlessly() {
+    /** Responds with 200 and an endless body. */
+    public static Behaviour endlessly() {
         return exchange -> {
             exchange.sendResponseHeaders(200, 0);
             byte[] block = new byte[64 * 1024];
@@ -78,7 +78,7 @@ public final class Receiver implements AutoCloseable {
     public final List<Arrival> arrivals = new CopyOnWriteArrayList<>();
     private final Semaphore arrived = new Semaphore(0);
     private final HttpServer server;
-    public volatile Manner manner = status(204);
+    public volatile Behaviour behaviour = status(204);
 
     private Receiver(HttpServer server) {
         this.server = server;
@@ -105,7 +105,7 @@ public final class Receiver implements AutoCloseable {
         return arrivals.stream().map(Arrival::id).toList();
     }
 
-    /** Returns once so many more arrived than were waited for before. */
+    /** Waits for {@code count} arrivals beyond those already awaited. */
     public void awaitArrivals(int count) throws InterruptedException {
         assertThat(arrived.tryAcquire(count, 20, TimeUnit.SECONDS))
                 .as("%s arrivals, there were %s", count, arrivals.size())
@@ -118,7 +118,7 @@ public final class Receiver implements AutoCloseable {
             new com.standardwebhooks.Webhook(SECRET).verify(body, exchange.getRequestHeaders());
             arrivals.add(new Arrival(exchange.getRequestHeaders().getFirst("webhook-id"), body));
             arrived.release();
-            manner.answer(exchange);
+            behaviour.answer(exchange);
         } catch (WebhookVerificationException forged) {
             exchange.sendResponseHeaders(401, -1);
         } catch (EmptyWebhookSecretException none) {

@@ -15,7 +15,7 @@ class WebhookTest {
     @ValueSource(
             strings = {"", "hook", "ftp://a/hook", "http:///hook", "http://user:pw@a/hook", "http://a/h#b", "http://a b"
             })
-    void address_that_cannot_be_posted_to_is_refused_without_being_told(String url) {
+    void invalid_address_is_refused_without_being_printed(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Webhook.address(url))
                 .withMessage("must be an http or https address without user and fragment");

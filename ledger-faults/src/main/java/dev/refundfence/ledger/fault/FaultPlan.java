@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.fault;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.StartRefused;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
@@ -65,7 +65,7 @@ class FaultPlan {
     Shown replace(PlanBody body) {
         if (body.faults.size() > MAX_FAULTS) {
             throw new ProblemException(
-                    CallProblem.BODY_INVALID, "the field faults must have at most " + MAX_FAULTS + " entries");
+                    RequestProblem.BODY_INVALID, "the field faults must have at most " + MAX_FAULTS + " entries");
         }
         long seed = Objects.requireNonNullElseGet(
                 body.seed, () -> ThreadLocalRandom.current().nextLong(1_000_000));

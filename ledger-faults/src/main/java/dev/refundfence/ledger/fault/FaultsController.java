@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.ledger.book.Answer;
@@ -80,14 +80,14 @@ class FaultsController implements WebMvcConfigurer {
             case "failed" -> book.finish(refund, Ending.FAILED);
             case "bounce" -> book.returnRefund(refund);
             default ->
-                throw new ProblemException(CallProblem.BODY_INVALID, "the field turn must be ok, failed or bounce");
+                throw new ProblemException(RequestProblem.BODY_INVALID, "the field turn must be ok, failed or bounce");
         };
         return switch (changed) {
             case Changed.Made made -> new Turned(true, made.answer());
             case Changed.NotMade not -> new Turned(false, not.answer());
             case Changed.NoSuchRefund none ->
                 throw new ProblemException(
-                        CallProblem.NOT_FOUND, "the client " + body.scope() + " has no refund " + body.txId());
+                        RequestProblem.NOT_FOUND, "the client " + body.scope() + " has no refund " + body.txId());
         };
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Status;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
@@ -92,7 +92,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private Answer looked(Answer answer, HttpServletRequest request) {
         if (mischief.hidden().hides(answer.txId())) {
-            throw new ProblemException(CallProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
+            throw new ProblemException(RequestProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
         }
         Asked asked = new Asked(answer.txId(), answer.refTx(), true);
         meet(Moment.LOOK_UP, asked, request);

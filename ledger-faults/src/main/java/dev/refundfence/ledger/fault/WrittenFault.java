@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.fault.FaultKind.Field;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class WrittenFault {
         }
         if (given.size() != 1) {
             throw new ProblemException(
-                    CallProblem.BODY_INVALID,
+                    RequestProblem.BODY_INVALID,
                     name + " must have exactly one of for_key, for_ref_tx, probability and every");
         }
         return given.getFirst();
@@ -122,6 +122,7 @@ final class WrittenFault {
     }
 
     private ProblemException wrong(String field, String must) {
-        return new ProblemException(CallProblem.BODY_INVALID, "the field " + name + "." + field + " must be " + must);
+        return new ProblemException(
+                RequestProblem.BODY_INVALID, "the field " + name + "." + field + " must be " + must);
     }
 }

@@ -3,19 +3,19 @@ package dev.refundfence.ledger.book;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller is told about an entry. All amounts are minor units of {@code currency}.
+ * The result of an entry, as stored and returned to the client. Amounts are minor units of {@code currency}.
  *
  * @param op what the entry does
- * @param status the business answer
+ * @param status the business result
  * @param txId the entry's key
  * @param refTx the debit that a refund or a settlement names; null for a debit
  * @param accountId the wallet
- * @param amountMinor what was asked for, and of a settlement the debit's; 0 for a debit that was cancelled before anyone saw it
+ * @param amountMinor the requested amount; for a settlement, the debit's amount; 0 for a debit cancelled before it arrived
  * @param currency ISO 4217
  * @param balanceMinor the wallet's balance right after this entry
- * @param refundedMinor of a refund: what it moved itself; of a debit: what was refunded of it so far (0 in the answer to
- *     the debit itself, up to date in look-ups)
- * @param replayed true when the answer was stored before this request came
+ * @param refundedMinor for a refund, the amount it moved; for a debit, the amount refunded so far (0 in the response to the debit,
+ *     current in look-ups)
+ * @param replayed true if an earlier request stored this result
  */
 public record Answer(
         Op op,
@@ -29,7 +29,7 @@ public record Answer(
         long refundedMinor,
         boolean replayed) {
 
-    /** The answer about the same entry, now that its status has changed. */
+    /** A copy for the same entry after its status changed. */
     Answer changed(Status now, long balanceNow, long refundedNow) {
         return new Answer(op, now, txId, refTx, accountId, amountMinor, currency, balanceNow, refundedNow, false);
     }

@@ -19,10 +19,7 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 
-/**
- * Recomputes what the books keep as sums, from the entries alone. Each answer is as of one moment, also while the ledger is
- * being used. Safe for use by many threads.
- */
+/** Recomputes the stored sums from the entries. Reads one snapshot, so it can run while the ledger is in use. Thread-safe. */
 public final class Audit {
 
     private static final WalletTx DEBIT = WALLET_TX.as("debit");
@@ -30,8 +27,8 @@ public final class Audit {
     private static final WalletTx SETTLEMENT = WALLET_TX.as("settlement");
     private static final String OK = Status.OK.name();
 
-    // A debit moves what it asked for; a refund moves what its own entry says, which is nothing for a tombstone's. One
-    // that came back has moved there and back, so that nothing is left of it to count.
+    // A debit moves its amount. A refund moves its refunded_minor, which is 0 if it cancelled its debit. A returned
+    // refund nets to zero and is not counted.
     private static final Field<Long> MOVED =
             when(WALLET_TX.OP.eq(Op.DEBIT.name()), WALLET_TX.AMOUNT_MINOR).otherwise(WALLET_TX.REFUNDED_MINOR);
     private static final Condition MOVES =
@@ -43,7 +40,7 @@ public final class Audit {
         this.transactions = transactions;
     }
 
-    /** Everything that does not add up; empty when the books are right. */
+    /** All inconsistencies; empty if the books are correct. */
     public List<Difference> differences() {
         return transactions.read(sql -> {
             // All statements must read one snapshot, or concurrent bookings would appear as differences.
@@ -60,7 +57,7 @@ public final class Audit {
         });
     }
 
-    /** A wallet holds what it opened with, less its debits, plus what its refunds moved. */
+    /** A balance is the opening balance minus debits plus refunds. */
     private static List<Difference> balances(DSLContext sql) {
         Field<Long> signed = when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED.neg()).otherwise(MOVED);
         Field<BigDecimal> recomputed =
@@ -74,54 +71,54 @@ public final class Audit {
                 .fetch(row -> difference("balance_minor of a wallet", row));
     }
 
-    /** What was refunded of a debit is the sum of what its refunds moved. */
+    /** A debit's refunded amount is the sum of what its refunds moved. */
     private static List<Difference> refundedSums(DSLContext sql) {
         Field<BigDecimal> recomputed = coalesce(sum(REFUND.REFUNDED_MINOR), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.REFUNDED_MINOR, recomputed)
                 .from(DEBIT)
                 .leftJoin(REFUND)
-                .on(names(REFUND, DEBIT), isRefund())
+                .on(references(REFUND, DEBIT), isRefund())
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.REFUNDED_MINOR)
                 .having(DEBIT.REFUNDED_MINOR.cast(BigDecimal.class).ne(recomputed))
                 .fetch(row -> difference("refunded_minor of a debit", row));
     }
 
-    /** What is reserved of a debit is the sum of its pending refunds. */
+    /** A debit's reserved amount is the sum of its pending refunds. */
     private static List<Difference> pendingSums(DSLContext sql) {
         Field<BigDecimal> recomputed = coalesce(sum(REFUND.AMOUNT_MINOR), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.PENDING_MINOR, recomputed)
                 .from(DEBIT)
                 .leftJoin(REFUND)
-                .on(names(REFUND, DEBIT), isRefund(), REFUND.STATUS.eq(Status.PENDING.name()))
+                .on(references(REFUND, DEBIT), isRefund(), REFUND.STATUS.eq(Status.PENDING.name()))
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.PENDING_MINOR)
                 .having(DEBIT.PENDING_MINOR.cast(BigDecimal.class).ne(recomputed))
                 .fetch(row -> difference("pending_minor of a debit", row));
     }
 
-    /** A debit is settled by one settlement, and one that none settled is not. */
+    /** A settled debit has exactly one settlement; any other debit has none. */
     private static List<Difference> settlements(DSLContext sql) {
         Field<Integer> settled = count(SETTLEMENT.TX_ID);
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, expected, settled)
                 .from(DEBIT)
                 .leftJoin(SETTLEMENT)
-                .on(names(SETTLEMENT, DEBIT), SETTLEMENT.OP.eq(Op.SETTLEMENT.name()), SETTLEMENT.STATUS.eq(OK))
+                .on(references(SETTLEMENT, DEBIT), SETTLEMENT.OP.eq(Op.SETTLEMENT.name()), SETTLEMENT.STATUS.eq(OK))
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.SETTLED_AT)
                 .having(settled.ne(expected))
                 .fetch(row -> difference("settlements of a debit", row));
     }
 
-    /** What a foreign key would say, and more: whatever names a debit is of the same wallet in the same currency. */
+    /** Replaces a foreign key: a refund or settlement references a debit of the same wallet and currency. */
     private static List<Difference> strayReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
                 .from(WALLET_TX)
                 .leftAntiJoin(DEBIT)
                 .on(
-                        names(WALLET_TX, DEBIT),
+                        references(WALLET_TX, DEBIT),
                         DEBIT.OP.eq(Op.DEBIT.name()),
                         DEBIT.ACCOUNT_ID.eq(WALLET_TX.ACCOUNT_ID),
                         DEBIT.CURRENCY.eq(WALLET_TX.CURRENCY))
@@ -129,7 +126,7 @@ public final class Audit {
                 .fetch(row -> difference("ref_tx of an entry", row));
     }
 
-    /** The other foreign key: an entry belongs to a wallet of the same currency. */
+    /** Replaces a foreign key: an entry belongs to a wallet of the same currency. */
     private static List<Difference> strayEntries(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE,
@@ -145,7 +142,7 @@ public final class Audit {
                 .fetch(row -> difference("account_id of an entry", row));
     }
 
-    private static Condition names(WalletTx entry, WalletTx debit) {
+    private static Condition references(WalletTx entry, WalletTx debit) {
         return entry.SCOPE.eq(debit.SCOPE).and(entry.REF_TX.eq(debit.TX_ID));
     }
 
@@ -162,12 +159,12 @@ public final class Audit {
     }
 
     /**
-     * A sum that does not follow from the entries, or an entry that breaks a rule no constraint can state.
+     * A stored sum that differs from the entries, or an entry that breaks a rule that no constraint can express.
      *
-     * @param rule what should hold, in words
+     * @param rule the name of the broken rule
      * @param identity the row: scope and name
-     * @param stored what the row says
-     * @param recomputed what follows from the entries
+     * @param stored the stored value
+     * @param recomputed the value computed from the entries
      */
     public record Difference(String rule, String identity, String stored, String recomputed) {
 

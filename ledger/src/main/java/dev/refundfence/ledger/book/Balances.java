@@ -28,8 +28,8 @@ final class Balances {
     }
 
     /**
-     * Locks the wallet, last in the order of locks. It may not exist: at READ COMMITTED that locks nothing, and no wallet
-     * is ever inserted in the same transaction, so two such look-ups cannot deadlock.
+     * Locks the wallet, which is last in the lock order. Locking a missing wallet cannot deadlock: at READ COMMITTED it locks nothing,
+     * and these transactions never insert a wallet.
      */
     Optional<Wallet> lock(String scope, String accountId) {
         return sql.selectFrom(WALLETS).where(is(scope, accountId)).forUpdate().fetchOptional(Balances::read);
@@ -39,7 +39,7 @@ final class Balances {
         return sql.selectFrom(WALLETS).where(is(scope, accountId)).fetchOptional(Balances::read);
     }
 
-    /** Whether the wallet was made as {@code opening} asks. */
+    /** Whether the wallet was opened with the currency and balance of {@code opening}. */
     boolean wasOpenedAs(Opening opening) {
         return sql.fetchExists(
                 WALLETS,
@@ -48,13 +48,13 @@ final class Balances {
                         .and(WALLETS.OPENING_MINOR.eq(opening.balanceMinor())));
     }
 
-    /** Moves the balance of a locked wallet; the CHECK refuses to go below zero, whatever the code above decided. */
+    /** Adds to the balance of a locked wallet. As a second guard, a CHECK constraint rejects a negative balance. */
     void add(String scope, String accountId, long amountMinor) {
         int rows = sql.update(WALLETS)
                 .set(WALLETS.BALANCE_MINOR, WALLETS.BALANCE_MINOR.plus(amountMinor))
                 .where(is(scope, accountId))
                 .execute();
-        OneRow.changed(rows, "wallet", scope + "/" + accountId);
+        Entries.requireOneRow(rows, "wallet", scope + "/" + accountId);
     }
 
     private static Condition is(String scope, String accountId) {

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The book of entries: books each key once, and says the same again to whoever asks again. Safe for use by many threads
- * and by many processes on one database. The rules are told in {@code docs/ledger.md}.
+ * Books each idempotency key once and replays the stored result for repeated requests. Safe for many threads and many processes on one
+ * database. The rules are in {@code docs/ledger.md}.
  */
 public final class Book {
 
-    /** A key can be taken between looking and inserting, and entries stay, so the second round always sees it. */
-    private static final int ROUNDS = 3;
+    /** A debit can arrive between a refund's check and its insert. Entries are never deleted, so the next try sees it. */
+    private static final int TRIES = 3;
 
     private final LedgerTransactions transactions;
 
@@ -25,25 +25,26 @@ public final class Book {
         this.transactions = transactions;
     }
 
-    /** Books the order as {@link #book(Order, Execution)} does, at once. */
+    /** Books the order with {@link Execution#AT_ONCE}. */
     public Booked book(Order order) {
         return book(order, Execution.AT_ONCE);
     }
 
     /**
-     * Books the order, or answers what is stored because its key came before.
+     * Books the order, or returns the stored result if its key was used before.
      *
-     * @param execution when a refund moves its money; of no meaning for a key that came before
-     * @throws Busy when others held the rows too long; nothing was booked
+     * @param execution when a refund moves its money; ignored for a replay
+     * @throws Busy if rows stayed locked too long; nothing was booked
      * @throws CommitUnknownException if the COMMIT was not acknowledged; send the same order again to learn what happened
      */
     public Booked book(Order order, Execution execution) {
-        Optional<Refusal> wrong = Rules.wrongInItself(order);
-        if (wrong.isPresent()) {
-            // Such an order was never booked, so a key that stands was used for something else; that is said first.
-            return find(order.key()).isPresent() ? keyConflict(order) : new Booked.Refused(wrong.get());
+        Optional<Refusal> invalid = Rules.validate(order);
+        if (invalid.isPresent()) {
+            // An invalid order is never booked, so an existing key belongs to another request. That conflict is
+            // reported first.
+            return find(order.key()).isPresent() ? keyConflict(order) : new Booked.Refused(invalid.get());
         }
-        for (int round = 1; ; round++) {
+        for (int tries = 1; ; tries++) {
             try {
                 return transactions.run(sql -> {
                     Booked booked = Posting.post(sql, order, execution);
@@ -54,8 +55,9 @@ public final class Book {
                 if (earlier.isPresent()) {
                     return earlier.get();
                 }
-                // It was not this order's own key: a debit came just before this refund put its tombstone there.
-                if (round == ROUNDS) {
+                // The duplicate was not this order's key: the debit arrived just before this refund inserted its
+                // tombstone.
+                if (tries == TRIES) {
                     throw duplicate;
                 }
             }
@@ -63,42 +65,42 @@ public final class Book {
     }
 
     /**
-     * Ends a pending refund. Asked twice, the second call changes nothing and is told how the refund stands.
+     * Ends a pending refund. Repeating it changes nothing and returns the refund's current state.
      *
-     * @throws Busy when others held the rows too long; nothing was changed
+     * @throws Busy if rows stayed locked too long; nothing was changed
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
     public Changed finish(EntryKey refund, Ending ending) {
-        return change(refund, ending.turn());
+        return change(refund, ending.transition());
     }
 
     /**
-     * Takes the money of a booked refund out of its wallet again, as a bank does that cannot deliver it; the debit may be
-     * refunded anew. Not made if the wallet holds less, for no balance goes below zero.
+     * Takes the money of a booked refund out of the wallet again, as when a bank cannot deliver it. The debit can then be refunded
+     * again. Changes nothing if the balance is too low.
      *
      * @throws Busy as {@link #finish}
      * @throws CommitUnknownException as {@link #finish}
      */
     public Changed returnRefund(EntryKey refund) {
-        return change(refund, Transition.BOUNCED);
+        return change(refund, Transition.RETURN);
     }
 
-    private Changed change(EntryKey refund, Transition turn) {
+    private Changed change(EntryKey refund, Transition transition) {
         return transactions.run(sql -> {
-            Changed changed = new RefundChange(sql, turn).apply(refund);
+            Changed changed = new RefundChange(sql, transition).apply(refund);
             return new TransactionResult<>(changed, changed instanceof Changed.Made);
         });
     }
 
-    /** The entry as it was answered, with what was refunded of a debit since; empty if this scope has none. */
+    /** The entry's stored result, with a debit's current refunded amount; empty if this scope has no such entry. */
     public Optional<Answer> find(EntryKey key) {
         return stored(key).map(StoredEntry::lookUp);
     }
 
     /**
-     * All refunds that name a debit, refused ones included, in the order of their keys.
+     * All refunds of a debit, including refused ones, ordered by key.
      *
-     * @param afterTxId the last key of the page before; null for the first page
+     * @param afterTxId the last key of the previous page; null for the first page
      * @param limit the most entries to return, at least 1
      * @return empty if this scope has no such debit
      */
@@ -130,26 +132,26 @@ public final class Book {
                         + " movement, or repeat the first request unchanged"));
     }
 
-    /** What became of an order. */
+    /** The result of booking an order. */
     public sealed interface Booked {
 
-        /** The entry stands, by this request or by an earlier one with the same key; a refusal of the business stands too. */
+        /** The entry is stored, by this request or an earlier one with the same key. Business refusals are stored too. */
         record Answered(Answer answer) implements Booked {}
 
-        /** Another request with this key is being executed, for longer than a lock is waited for. Nothing came of this one. */
+        /** Another request held this key for longer than the lock wait. This request changed nothing. */
         record InProgress() implements Booked {}
 
-        /** Wrong in itself: nothing was booked and nothing is stored. */
+        /** The order is invalid; nothing was booked or stored. */
         record Refused(Refusal refusal) implements Booked {}
     }
 
-    /** What became of a change to a refund that stands. */
+    /** The result of finishing or returning a refund. */
     public sealed interface Changed {
 
-        /** It was made by this call. */
+        /** The change was applied. */
         record Made(Answer answer) implements Changed {}
 
-        /** Nothing changed; the refund stands as {@code answer} says. */
+        /** Nothing changed; {@code answer} is the refund's current state. */
         record NotMade(Answer answer, Why why) implements Changed {}
 
         /** This scope has no refund under this key. */
@@ -157,11 +159,11 @@ public final class Book {
 
         /** Why a change was not made. */
         enum Why {
-            /** Its status is another one: it was changed before, or was never so far. */
+            /** The refund does not have the required status. */
             STATUS,
-            /** The refund cancelled its debit and moved nothing, so that nothing can come back. */
+            /** The refund cancelled its debit and moved no money, so there is nothing to return. */
             NOTHING_MOVED,
-            /** The money is not in the wallet any more, and no balance goes below zero. */
+            /** The balance would become negative. */
             WALLET_HOLDS_LESS
         }
     }
@@ -169,18 +171,18 @@ public final class Book {
     /** How a pending refund ends. */
     public enum Ending {
         /** The money moves now. */
-        OK(Transition.CARRIED_OUT),
-        /** Nothing moves, and the room on the debit is free again. */
-        FAILED(Transition.GIVEN_UP);
+        OK(Transition.SUCCEED),
+        /** No money moves, and the amount reserved on the debit is released. */
+        FAILED(Transition.FAIL);
 
-        private final Transition turn;
+        private final Transition transition;
 
-        Ending(Transition turn) {
-            this.turn = turn;
+        Ending(Transition transition) {
+            this.transition = transition;
         }
 
-        Transition turn() {
-            return turn;
+        Transition transition() {
+            return transition;
         }
     }
 }

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** The statements on {@code wallet_tx}, inside the transaction that {@code sql} belongs to. */
 final class Entries {
 
-    // A settlement names no more than its debit, which is read after the key is taken; the decision fills this in.
-    private static final Movement AS_ITS_DEBIT = new Movement("", 0, "");
-    // A tombstone must have an answer from its insert on; the real one needs the balance, and the wallet is locked
-    // later.
-    private static final String ANSWER_FOLLOWS = "{}";
+    // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
+    private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
+    // Placeholder: a tombstone needs a response when it is inserted, but the real one needs the wallet, which is
+    // locked later.
+    private static final String RESPONSE_PLACEHOLDER = "{}";
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
 
@@ -52,10 +52,10 @@ final class Entries {
     }
 
     /**
-     * Takes the key. It waits while another transaction holds the same key, and then fails with 1062 if that one
-     * committed, or succeeds if it rolled back. So exactly one request executes.
+     * Reserves the key by inserting its entry, so exactly one request executes. If another transaction holds the key, this waits, then
+     * fails with a duplicate key if that one commits or succeeds if it rolls back.
      *
-     * @return false if another one still holds it when the lock wait ends
+     * @return false if the lock wait timed out
      */
     boolean insert(Order order) {
         Movement movement = movement(order);
@@ -84,11 +84,11 @@ final class Entries {
         return switch (order) {
             case Order.Debit debit -> debit.movement();
             case Order.Refund refund -> refund.movement();
-            case Order.Settlement settlement -> AS_ITS_DEBIT;
+            case Order.Settlement settlement -> MOVEMENT_PLACEHOLDER;
         };
     }
 
-    /** Takes the key of a debit that has not come, so that it finds its cancellation when it comes. */
+    /** Reserves the key of a debit that has not arrived, so that the debit is cancelled when it does. */
     void insertTombstone(EntryKey debit, Movement refund) {
         sql.insertInto(WALLET_TX)
                 .set(WALLET_TX.SCOPE, debit.scope())
@@ -98,25 +98,25 @@ final class Entries {
                 .set(WALLET_TX.AMOUNT_MINOR, 0L)
                 .set(WALLET_TX.CURRENCY, refund.currency())
                 .set(WALLET_TX.STATUS, Status.CANCELLED.name())
-                .set(WALLET_TX.RESPONSE, ANSWER_FOLLOWS)
+                .set(WALLET_TX.RESPONSE, RESPONSE_PLACEHOLDER)
                 .execute();
     }
 
-    /** Writes the decision into the transaction's own entry, which nobody has decided; a refund's keeps what it moved. */
+    /** Writes the first result into an entry that this transaction inserted. */
     void decide(EntryKey key, Cause cause, Answer answer) {
         StateTable.ENTRIES.require(null, cause, answer.status());
-        // The tombstone is inserted with its decision; only its answer follows.
+        // A tombstone is inserted with its final status; only its response is missing.
         Status before = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
         write(key, before, answer);
     }
 
-    /** Writes what became of an entry that stands, if its status is still the one that was seen. */
+    /** Changes an existing entry, if it still has the status that was read. */
     void change(StoredEntry seen, Cause cause, Answer answer) {
         StateTable.ENTRIES.require(seen.status(), cause, answer.status());
         write(seen.key(), seen.status(), answer);
     }
 
-    /** The client is told in the same transaction. */
+    /** Also queues the webhook event, in the same transaction. */
     private void write(EntryKey key, Status before, Answer answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
@@ -128,16 +128,16 @@ final class Entries {
                 .where(is(key))
                 .and(WALLET_TX.STATUS.eq(before.name()))
                 .execute();
-        OneRow.changed(rows, "entry", key);
-        WebhookEvents.note(sql, key, answer);
+        requireOneRow(rows, "entry", key);
+        WebhookEvents.enqueue(sql, key, answer);
     }
 
     /**
-     * Writes how a debit stands now, if it still stands as it was seen; the CHECKs refuse what would exceed it or settle what
-     * is refunded, whatever the code above decided.
+     * Updates a debit's totals, if they are still the ones that were read. As a second guard, CHECK constraints reject refunding too
+     * much and settling a refunded debit.
      */
-    void restate(StoredEntry debit, Cause cause, Totals now) {
-        Totals seen = debit.standing();
+    void updateTotals(StoredEntry debit, Cause cause, Totals now) {
+        Totals seen = debit.totals();
         StateTable.DEBITS.require(seen.state(), cause, now.state());
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.REFUNDED_MINOR, now.refundedMinor())
@@ -146,14 +146,14 @@ final class Entries {
                 .where(is(debit.key()))
                 .and(WALLET_TX.REFUNDED_MINOR.eq(seen.refundedMinor()))
                 .and(WALLET_TX.PENDING_MINOR.eq(seen.pendingMinor()))
-                // Nothing leads out of being settled.
+                // Settled is final.
                 .and(WALLET_TX.SETTLED_AT.isNull())
                 .execute();
-        OneRow.changed(rows, "debit", debit.key());
+        requireOneRow(rows, "debit", debit.key());
     }
 
-    /** Whether the entry can be seen without a lock; it only chooses the way, no decision about money rests on it. */
-    boolean isThere(EntryKey key) {
+    /** Checks without a lock. The result only selects the code path; no decision about money depends on it. */
+    boolean exists(EntryKey key) {
         return sql.fetchExists(WALLET_TX, is(key));
     }
 
@@ -161,7 +161,7 @@ final class Entries {
         return sql.select(ENTRY).from(WALLET_TX).where(is(key)).fetchOptional(Entries::read);
     }
 
-    /** Locks an entry that is known to be there (entries are never deleted). */
+    /** Locks an entry that is known to exist (entries are never deleted). */
     StoredEntry lock(EntryKey key) {
         return lockIfThere(key).orElseThrow(() -> new IllegalStateException("an entry that was there is gone: " + key));
     }
@@ -182,6 +182,13 @@ final class Entries {
                 .orderBy(WALLET_TX.TX_ID)
                 .limit(limit)
                 .fetch(Entries::read);
+    }
+
+    /** An update of a locked row must change exactly that row. Anything else is a bug, and the transaction rolls back. */
+    static void requireOneRow(int rows, String what, Object identity) {
+        if (rows != 1) {
+            throw new IllegalStateException(rows + " rows changed instead of one: " + what + " " + identity);
+        }
     }
 
     private static Condition is(EntryKey key) {

@@ -1,14 +1,14 @@
 package dev.refundfence.ledger.book;
 
 /**
- * What makes an entry the same entry: the caller's scope and the key that the caller chose for the business fact.
+ * Identifies an entry: the client's scope and its idempotency key.
  *
- * @param scope the caller, {@code [a-z0-9-]{1,64}}; another scope's entries do not exist for it
+ * @param scope the client, {@code [a-z0-9-]{1,64}}; it cannot see other scopes' entries
  * @param txId the key, {@code [A-Za-z0-9._:@-]{1,128}}
  */
 public record EntryKey(String scope, String txId) {
 
-    /** The key of another entry of the same caller. */
+    /** The key of another entry of the same client. */
     EntryKey other(String otherTxId) {
         return new EntryKey(scope, otherTxId);
     }

@@ -1,12 +1,12 @@
 package dev.refundfence.ledger.book;
 
 /**
- * Whether a refund that moves money does so within its request. Everything else is decided within its request always:
- * debits, settlements, refusals, and the refund that cancels a debit which has not come.
+ * Whether a refund moves its money during the request or later. Debits, settlements, refusals and refunds that cancel a missing debit
+ * are always decided during the request.
  */
 public enum Execution {
-    /** It moves now. */
+    /** The money moves during the request. */
     AT_ONCE,
-    /** It is accepted now, and {@link Book#finish} says later how it ended. */
+    /** The refund is accepted now and ended later by {@link Book#finish}. */
     PENDING
 }

@@ -1,9 +1,9 @@
 package dev.refundfence.ledger.book;
 
-/** Chooses how orders are executed; without one, all of them are executed at once. Used by many threads. */
+/** Chooses how each order is executed. Without such a bean, all are executed at once. Must be thread-safe. */
 @FunctionalInterface
 public interface Executions {
 
-    /** How this order is to be executed. It is asked for each request, replays too, and decides nothing about those. */
+    /** Called for every request; the result is ignored for replays. */
     Execution of(Order order);
 }

@@ -30,7 +30,7 @@ public final class LedgerTransactions extends TransactionRunner {
                 throw new Busy(String.valueOf(failure.getMessage()), failure);
             }
             if (isLockConflict(errorCode(failure))) {
-                throw new Busy("rolled back " + TRIES + " times for locks that others hold", failure);
+                throw new Busy("rolled back " + TRIES + " times because of lock conflicts", failure);
             }
             throw failure;
         }
@@ -50,7 +50,7 @@ public final class LedgerTransactions extends TransactionRunner {
         return errorCode == LOCK_WAIT_TIMEOUT || errorCode == DEADLOCK;
     }
 
-    /** Others held a lock, or all connections, for too long: nothing was booked, asking again is safe. */
+    /** A lock or a connection did not become free in time. Nothing was booked, so a retry is safe. */
     public static final class Busy extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

@@ -1,11 +1,11 @@
 package dev.refundfence.ledger.book;
 
-/** What an entry does; the words are stored and told to callers. */
+/** What an entry does. The names are stored and appear in the API. */
 public enum Op {
     /** Takes money out of a wallet. */
     DEBIT,
-    /** Gives money of one debit back. */
+    /** Gives back money of one debit. */
     REFUND,
-    /** Makes one debit final: nothing of it is refunded from then on. It moves no money. */
+    /** Makes one debit final, so it can no longer be refunded. Moves no money. */
     SETTLEMENT
 }

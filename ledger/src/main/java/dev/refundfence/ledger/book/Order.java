@@ -8,10 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A request to book one entry. Its key is business only: a key made from a session or a time books twice. */
+/** A request to book one entry. The key must identify the business operation: a key that contains a session or a time books twice. */
 public sealed interface Order {
 
-    /** Under which key the entry stands. */
     EntryKey key();
 
     /** Takes the movement out of the wallet. */
@@ -31,7 +30,6 @@ public sealed interface Order {
      */
     record Settlement(EntryKey key, String refTx) implements Order {}
 
-    /** What the entry does. */
     default Op op() {
         return switch (this) {
             case Debit debit -> Op.DEBIT;
@@ -40,7 +38,7 @@ public sealed interface Order {
         };
     }
 
-    /** The debit that is referred to; null for a debit. */
+    /** The key of the referenced debit; null for a debit. */
     default @Nullable String referenced() {
         return switch (this) {
             case Debit debit -> null;
@@ -50,8 +48,8 @@ public sealed interface Order {
     }
 
     /**
-     * SHA-256, in hexadecimal, of what the request means: operation, account, amount, currency, referenced entry. Times,
-     * nonces and signatures are left out, because a legal resend changes them.
+     * SHA-256, in hexadecimal, of the request's business fields: operation, account, amount, currency, referenced entry. Times, nonces
+     * and signatures are left out, because a legitimate retry changes them.
      */
     default String hash() {
         Stream<String> parts = switch (this) {
@@ -59,11 +57,11 @@ public sealed interface Order {
             case Refund refund -> parts(refund.movement(), refund.refTx());
             case Settlement settlement -> Stream.of(settlement.refTx());
         };
-        String meaning = Stream.concat(Stream.of(op().name()), parts)
-                // The length before each part keeps two neighbours from being read as one another.
+        String fields = Stream.concat(Stream.of(op().name()), parts)
+                // The length prefix keeps ("ab", "c") distinct from ("a", "bc").
                 .map(part -> part.length() + ":" + part)
                 .collect(Collectors.joining());
-        return HexFormat.of().formatHex(sha256().digest(meaning.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(sha256().digest(fields.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Stream<String> parts(Movement movement, String reference) {
@@ -79,11 +77,11 @@ public sealed interface Order {
     }
 
     /**
-     * How much of what is asked to move, and whose it is.
+     * The wallet, amount and currency of an order.
      *
-     * @param accountId the wallet, of the caller's scope
-     * @param amountMinor minor units of the currency; as the caller wrote it, so not yet known to be in range
-     * @param currency the ISO 4217 code; as the caller wrote it
+     * @param accountId the wallet, in the client's scope
+     * @param amountMinor minor units; not yet validated
+     * @param currency the ISO 4217 code; not yet validated
      */
     public record Movement(String accountId, long amountMinor, String currency) {}
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
- * One debit or refund inside one transaction, whose key is taken. Locks are always taken in this order: own entry, debit,
- * wallet. A refusal is returned with the entry still inserted; whoever owns the transaction rolls it back then.
+ * Books one order inside one transaction. The lock order is always: own entry, debit, wallet. After a refusal the entry is still
+ * inserted, so the transaction must be rolled back.
  */
 final class Posting {
 
@@ -25,24 +25,24 @@ final class Posting {
         this.movement = movement;
     }
 
-    /** Takes the order's key first; only who has it goes on. */
+    /** Reserves the order's key first, and continues only if that succeeds. */
     static Booked post(DSLContext sql, Order order, Execution execution) {
         if (!new Entries(sql).insert(order)) {
             return new Booked.InProgress();
         }
         return switch (order) {
-            case Order.Debit debit -> new Posting(sql, debit, debit.movement()).take();
+            case Order.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
             case Order.Refund refund ->
                 new Posting(sql, refund, refund.movement()).refund(refund.key().other(refund.refTx()), execution);
-            case Order.Settlement settlement -> new Settling(sql, settlement).settle();
+            case Order.Settlement settlement -> new SettlementPosting(sql, settlement).settle();
         };
     }
 
-    private Booked take() {
+    private Booked debit() {
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> wrong = wrong(wallet);
-        if (wrong.isPresent()) {
-            return new Booked.Refused(wrong.get());
+        Optional<Refusal> refusal = checkWallet(wallet);
+        if (refusal.isPresent()) {
+            return new Booked.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         Status status = Rules.debit(balance, movement.amountMinor());
@@ -50,14 +50,14 @@ final class Posting {
     }
 
     private Booked refund(EntryKey debitKey, Execution execution) {
-        return entries.isThere(debitKey) ? giveBack(debitKey, execution) : cancel(debitKey);
+        return entries.exists(debitKey) ? refundExisting(debitKey, execution) : cancel(debitKey);
     }
 
-    private Booked giveBack(EntryKey debitKey, Execution execution) {
+    private Booked refundExisting(EntryKey debitKey, Execution execution) {
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> wrong = Rules.mismatch(debit, movement);
-        if (wrong.isPresent()) {
-            return new Booked.Refused(wrong.get());
+        Optional<Refusal> refusal = Rules.mismatch(debit, movement);
+        if (refusal.isPresent()) {
+            return new Booked.Refused(refusal.get());
         }
         // The entry of a debit proves that its wallet existed with this currency, and wallets are never deleted.
         long balance = lockWallet().orElseThrow().balanceMinor();
@@ -68,26 +68,26 @@ final class Posting {
         long amount = movement.amountMinor();
         return switch (execution) {
             case AT_ONCE -> {
-                entries.restate(debit, Cause.REFUND, debit.standing().refunded(amount));
+                entries.updateTotals(debit, Cause.REFUND, debit.totals().refunded(amount));
                 yield decide(Status.OK, balance, amount);
             }
             case PENDING -> {
-                entries.restate(debit, Cause.REFUND, debit.standing().reserved(amount));
+                entries.updateTotals(debit, Cause.REFUND, debit.totals().reserved(amount));
                 yield decide(Status.PENDING, balance, 0);
             }
         };
     }
 
     /**
-     * The debit has not come: its key is taken now, so that it moves nothing when it comes. If it comes at this very
-     * moment, the primary key lets one of the two in; when that is the debit, this transaction fails and starts anew.
+     * Cancels a debit that has not arrived by reserving its key with a tombstone. If the debit arrives concurrently, the primary key
+     * admits only one of them; if the debit wins, this transaction fails and is retried.
      */
     private Booked cancel(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> wrong = wrong(wallet);
-        if (wrong.isPresent()) {
-            return new Booked.Refused(wrong.get());
+        Optional<Refusal> refusal = checkWallet(wallet);
+        if (refusal.isPresent()) {
+            return new Booked.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         entries.decide(debitKey, Cause.TOMBSTONE, tombstone(debitKey, balance));
@@ -98,7 +98,7 @@ final class Posting {
         return balances.lock(order.key().scope(), movement.accountId());
     }
 
-    private Optional<Refusal> wrong(Optional<Wallet> wallet) {
+    private Optional<Refusal> checkWallet(Optional<Wallet> wallet) {
         if (wallet.isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.ACCOUNT_UNKNOWN,
@@ -144,5 +144,54 @@ final class Posting {
                 balance,
                 0,
                 false);
+    }
+
+    /** Books a settlement whose key is already reserved. */
+    private static final class SettlementPosting {
+
+        private final Entries entries;
+        private final Balances balances;
+        private final Order.Settlement order;
+
+        SettlementPosting(DSLContext sql, Order.Settlement order) {
+            this.entries = new Entries(sql);
+            this.balances = new Balances(sql);
+            this.order = order;
+        }
+
+        Booked settle() {
+            EntryKey debitKey = order.key().other(order.refTx());
+            if (!entries.exists(debitKey)) {
+                return new Booked.Refused(Rules.unknownDebit(debitKey));
+            }
+            StoredEntry debit = entries.lock(debitKey);
+            Optional<Refusal> refusal = Rules.requireDebit(debit);
+            return refusal.isPresent() ? new Booked.Refused(refusal.get()) : decide(debit);
+        }
+
+        private Booked decide(StoredEntry debit) {
+            Movement settled = debit.movement();
+            // Locked, so that the reported balance is the one right after this entry.
+            long balance = balances.lock(order.key().scope(), settled.accountId())
+                    .orElseThrow()
+                    .balanceMinor();
+            Status status = Rules.settle(debit);
+            if (status == Status.OK) {
+                entries.updateTotals(debit, Cause.SETTLE, debit.totals().asSettled());
+            }
+            Answer answer = new Answer(
+                    order.op(),
+                    status,
+                    order.key().txId(),
+                    order.refTx(),
+                    settled.accountId(),
+                    settled.amountMinor(),
+                    settled.currency(),
+                    balance,
+                    0,
+                    false);
+            entries.decide(order.key(), Cause.SETTLE, answer);
+            return new Booked.Answered(answer);
+        }
     }
 }

@@ -8,19 +8,19 @@ import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
- * A turn of a refund that was answered, inside one transaction. Locks as for every order: own entry, debit, wallet. The lock
- * on the refund's own row lets one of two turns in; the other one finds the status changed.
+ * Finishes or returns an existing refund inside one transaction. The lock order is that of {@link Posting}. Of two concurrent changes,
+ * the lock on the refund admits one; the other then sees the new status.
  */
 final class RefundChange {
 
     private final Entries entries;
     private final Balances balances;
-    private final Transition turn;
+    private final Transition transition;
 
-    RefundChange(DSLContext sql, Transition turn) {
+    RefundChange(DSLContext sql, Transition transition) {
         this.entries = new Entries(sql);
         this.balances = new Balances(sql);
-        this.turn = turn;
+        this.transition = transition;
     }
 
     Changed apply(EntryKey key) {
@@ -33,33 +33,33 @@ final class RefundChange {
         long balance = balances.lock(refund.key().scope(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
-        Optional<Why> not = Rules.standsInTheWay(turn, refund, balance);
-        return not.isPresent()
-                ? new Changed.NotMade(refund.lookUp(), not.get())
+        Optional<Why> obstacle = Rules.obstacle(transition, refund, balance);
+        return obstacle.isPresent()
+                ? new Changed.NotMade(refund.lookUp(), obstacle.get())
                 : new Changed.Made(write(refund, debit, balance));
     }
 
     private Answer write(StoredEntry refund, StoredEntry debit, long balance) {
         long amount = refund.movement().amountMinor();
-        long moved = turn.moves(amount);
-        entries.restate(debit, turn.cause(), turn.turn(debit.standing(), amount));
+        long moved = transition.moves(amount);
+        entries.updateTotals(debit, transition.cause(), transition.applyTo(debit.totals(), amount));
         if (moved != 0) {
             balances.add(refund.key().scope(), refund.movement().accountId(), moved);
         }
         // Money that left the wallet again is no longer refunded.
-        Answer answer = refund.replay().changed(turn.to(), balance + moved, Math.max(moved, 0));
-        entries.change(refund, turn.cause(), answer);
+        Answer answer = refund.replay().changed(transition.to(), balance + moved, Math.max(moved, 0));
+        entries.change(refund, transition.cause(), answer);
         return answer;
     }
 
-    /** What can happen to a refund after it was answered. */
+    /** A change to a refund after its first result. */
     enum Transition {
         /** A pending refund moves its money. */
-        CARRIED_OUT(Status.PENDING, Cause.FINISH_OK, Status.OK),
+        SUCCEED(Status.PENDING, Cause.FINISH_OK, Status.OK),
         /** A pending refund ends without moving anything. */
-        GIVEN_UP(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
-        /** The wallet gives the money of a refund back. */
-        BOUNCED(Status.OK, Cause.BOUNCE, Status.RETURNED);
+        FAIL(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
+        /** The money of a booked refund leaves the wallet again. */
+        RETURN(Status.OK, Cause.RETURN, Status.RETURNED);
 
         private final Status from;
         private final Cause cause;
@@ -83,21 +83,21 @@ final class RefundChange {
             return to;
         }
 
-        /** What it adds to the wallet, of a refund of this amount. */
+        /** The change to the wallet's balance for a refund of this amount. */
         long moves(long amountMinor) {
             return switch (this) {
-                case CARRIED_OUT -> amountMinor;
-                case GIVEN_UP -> 0;
-                case BOUNCED -> -amountMinor;
+                case SUCCEED -> amountMinor;
+                case FAIL -> 0;
+                case RETURN -> -amountMinor;
             };
         }
 
-        /** How the debit stands afterwards. */
-        Totals turn(Totals debit, long amountMinor) {
+        /** The debit's totals after this transition. */
+        Totals applyTo(Totals debit, long amountMinor) {
             return switch (this) {
-                case CARRIED_OUT -> debit.reserved(-amountMinor).refunded(amountMinor);
-                case GIVEN_UP -> debit.reserved(-amountMinor);
-                case BOUNCED -> debit.refunded(-amountMinor);
+                case SUCCEED -> debit.reserved(-amountMinor).refunded(amountMinor);
+                case FAIL -> debit.reserved(-amountMinor);
+                case RETURN -> debit.refunded(-amountMinor);
             };
         }
     }

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The ledger's decisions as pure functions of what the locked rows say. */
+/** The ledger's decisions, as pure functions of the locked rows. */
 final class Rules {
 
-    /** The greatest amount: far above any business, far below where a sum of entries could overflow. */
+    /** Far above any real amount, and far below where a sum of entries could overflow. */
     static final long MAX_AMOUNT_MINOR = 1_000_000_000_000_000L;
 
     // Metals, test codes and "no currency" have no minor unit, so an integer amount of them means nothing.
@@ -24,19 +24,19 @@ final class Rules {
 
     private Rules() {}
 
-    static Optional<Refusal> wrongInItself(Order order) {
+    static Optional<Refusal> validate(Order order) {
         if (order.key().txId().equals(order.referenced())) {
             return refuse(
                     Reason.REF_TX_INVALID, "ref_tx is the request's own Idempotency-Key; give the request its own key");
         }
         return switch (order) {
-            case Order.Debit debit -> wrongInItself(debit.movement());
-            case Order.Refund refund -> wrongInItself(refund.movement());
+            case Order.Debit debit -> validate(debit.movement());
+            case Order.Refund refund -> validate(refund.movement());
             case Order.Settlement settlement -> Optional.empty();
         };
     }
 
-    private static Optional<Refusal> wrongInItself(Movement movement) {
+    private static Optional<Refusal> validate(Movement movement) {
         if (!CURRENCIES.contains(movement.currency())) {
             return unknownCurrency();
         }
@@ -46,7 +46,7 @@ final class Rules {
         return Optional.empty();
     }
 
-    static Optional<Refusal> wrongInItself(Opening opening) {
+    static Optional<Refusal> validate(Opening opening) {
         if (!CURRENCIES.contains(opening.currency())) {
             return unknownCurrency();
         }
@@ -62,7 +62,7 @@ final class Rules {
     }
 
     /**
-     * Whether a refund fits what its debit took. A cancelled or refused debit took nothing, so nothing of it can come back.
+     * Whether a refund fits the debit's refundable amount. A cancelled or refused debit has none.
      *
      * @param debit the locked row
      */
@@ -70,10 +70,10 @@ final class Rules {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_REFUND;
         }
-        return switch (debit.standing().state()) {
+        return switch (debit.totals().state()) {
             case SETTLED -> Status.ALREADY_SETTLED;
             case OPEN, REFUNDED ->
-                fit(debit.movement().amountMinor() - debit.standing().takenMinor(), amountMinor);
+                fit(debit.movement().amountMinor() - debit.totals().takenMinor(), amountMinor);
         };
     }
 
@@ -93,7 +93,7 @@ final class Rules {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_SETTLE;
         }
-        return switch (debit.standing().state()) {
+        return switch (debit.totals().state()) {
             case OPEN -> Status.OK;
             case REFUNDED -> Status.ALREADY_REFUNDED;
             case SETTLED -> Status.ALREADY_SETTLED;
@@ -101,28 +101,28 @@ final class Rules {
     }
 
     /**
-     * Why a refund does not take a turn; empty if it does.
+     * Why the transition cannot be applied to the refund; empty if it can.
      *
      * @param refund the locked row
-     * @param balanceMinor what its locked wallet holds
+     * @param balanceMinor the balance of its locked wallet
      */
-    static Optional<Why> standsInTheWay(Transition turn, StoredEntry refund, long balanceMinor) {
-        long moves = turn.moves(refund.movement().amountMinor());
-        if (refund.status() != turn.from()) {
+    static Optional<Why> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
+        long moves = transition.moves(refund.movement().amountMinor());
+        if (refund.status() != transition.from()) {
             return Optional.of(Why.STATUS);
         }
-        if (moves < 0 && refund.standing().refundedMinor() == 0) {
+        if (moves < 0 && refund.totals().refundedMinor() == 0) {
             return Optional.of(Why.NOTHING_MOVED);
         }
         return balanceMinor + moves < 0 ? Optional.of(Why.WALLET_HOLDS_LESS) : Optional.empty();
     }
 
-    /** Whether a refund names the debit that it means: the same wallet and the same currency. */
+    /** Refuses a refund unless it references a debit of the same wallet and currency. */
     static Optional<Refusal> mismatch(StoredEntry referenced, Movement refund) {
         String named = named(referenced.key());
         Movement debit = referenced.movement();
         if (referenced.op() != Op.DEBIT) {
-            return noDebit(referenced);
+            return requireDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
             return refuse(Reason.ACCOUNT_MISMATCH, named + " is of another account; send the debit's account_id");
@@ -133,14 +133,14 @@ final class Rules {
         return Optional.empty();
     }
 
-    /** Whether what is to be settled is a debit. */
-    static Optional<Refusal> noDebit(StoredEntry referenced) {
+    /** Refuses a reference to anything but a debit. */
+    static Optional<Refusal> requireDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
                 : refuse(Reason.REF_TX_INVALID, named(referenced.key()) + " is no debit; name the debit");
     }
 
-    /** A debit that has not come may come yet, so that this is no answer to store. */
+    /** A refusal and not a stored result, because the debit may still arrive. */
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,

@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every change of state that exists, as data: one table for entries, one for debits that took their money. A
- * table is closed when this class loads. {@code docs/ledger.md} is generated from both.
+ * The allowed state transitions: one table for entries, one for booked debits. Both are immutable. {@code docs/ledger.md} is generated
+ * from both.
  *
  * @param <S> the states
  */
@@ -15,7 +15,7 @@ final class StateTable<S> {
     /**
      * One allowed change.
      *
-     * @param from the state before; null for what was not there
+     * @param from the state before; null for a new entry
      * @param cause why
      * @param to the state after
      */
@@ -39,9 +39,9 @@ final class StateTable<S> {
                     new Row<>(null, Cause.SETTLE, Status.ALREADY_SETTLED),
                     new Row<>(Status.PENDING, Cause.FINISH_OK, Status.OK),
                     new Row<>(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
-                    new Row<>(Status.OK, Cause.BOUNCE, Status.RETURNED)));
+                    new Row<>(Status.OK, Cause.RETURN, Status.RETURNED)));
 
-    /** What can still be done with a debit; it begins as open. */
+    /** The state of a booked debit; it starts as open. */
     static final StateTable<DebitState> DEBITS = new StateTable<>(
             "a debit",
             List.of(
@@ -50,8 +50,8 @@ final class StateTable<S> {
                     new Row<>(DebitState.REFUNDED, Cause.FINISH_OK, DebitState.REFUNDED),
                     new Row<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.REFUNDED),
                     new Row<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.OPEN),
-                    new Row<>(DebitState.REFUNDED, Cause.BOUNCE, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.BOUNCE, DebitState.OPEN),
+                    new Row<>(DebitState.REFUNDED, Cause.RETURN, DebitState.REFUNDED),
+                    new Row<>(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN),
                     new Row<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED)));
 
     private final String what;
@@ -63,16 +63,16 @@ final class StateTable<S> {
         this.rows = List.copyOf(rows);
         this.allowed = Set.copyOf(rows);
         if (allowed.size() < rows.size()) {
-            throw new IllegalStateException("a transition of " + what + " stands twice");
+            throw new IllegalStateException("a transition of " + what + " is listed twice");
         }
     }
 
-    /** All rows, in the order in which money meets them. */
+    /** All rows, in the order of an entry's life cycle. */
     List<Row<S>> rows() {
         return rows;
     }
 
-    /** Refuses a change that the table does not have: it is a defect of the caller, and its transaction rolls back. */
+    /** Throws if the table has no such row. That is a bug, and the transaction rolls back. */
     void require(@Nullable S from, Cause cause, S to) {
         if (!allowed.contains(new Row<>(from, cause, to))) {
             throw new IllegalStateException("no transition of " + what + " from " + (from == null ? "nothing" : from)
@@ -80,22 +80,22 @@ final class StateTable<S> {
         }
     }
 
-    /** What can change an entry, or the debit that it names. */
+    /** What changes an entry or the debit that it references. */
     enum Cause {
-        /** A debit was asked for. */
+        /** A debit was requested. */
         DEBIT,
-        /** A refund was asked for whose debit has not come: the debit's key is taken. */
+        /** A refund arrived before its debit and reserved the debit's key. */
         TOMBSTONE,
-        /** A refund was asked for. */
+        /** A refund was requested. */
         REFUND,
-        /** A settlement was asked for. */
+        /** A settlement was requested. */
         SETTLE,
-        /** A pending refund was carried out. */
+        /** A pending refund succeeded. */
         FINISH_OK,
-        /** A pending refund was given up. */
+        /** A pending refund failed. */
         FINISH_FAILED,
-        /** The money of a refund came back. */
-        BOUNCE;
+        /** A refund was returned. */
+        RETURN;
 
         static Cause of(Op asked) {
             return switch (asked) {
@@ -106,13 +106,13 @@ final class StateTable<S> {
         }
     }
 
-    /** What can still be done with a debit that took its money. Refunded and settled exclude each other. */
+    /** The state of a booked debit. Refunded and settled are mutually exclusive. */
     enum DebitState {
-        /** It may be refunded, or settled. */
+        /** Can be refunded or settled. */
         OPEN,
-        /** Some of it is refunded, or about to be; more of it may be, up to all. */
+        /** Has booked or pending refunds; the rest can still be refunded. */
         REFUNDED,
-        /** It is final. */
+        /** Final. */
         SETTLED
     }
 }

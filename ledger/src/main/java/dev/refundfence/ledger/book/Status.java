@@ -1,30 +1,30 @@
 package dev.refundfence.ledger.book;
 
-/** The business answers. Refusals are answers too: they are stored and replayed like any other. */
+/** The business result of an entry. Refusals are stored and replayed like any other result. */
 public enum Status {
     /**
-     * Accepted and not done yet: the room on the debit is reserved, no balance has moved. Inside the transaction that makes
-     * it every entry says this until it is decided; then it has no answer yet, and nobody else can see it.
+     * Accepted but not finished: the amount is reserved on the debit and no balance has changed. Every entry also has this status inside
+     * its inserting transaction, where no other session can see it.
      */
     PENDING,
-    /** Booked. Of a refund: read {@code refunded_minor} for what moved; it is 0 when the refund cancelled its debit. */
+    /** Booked. For a refund, {@code refunded_minor} is the amount moved; it is 0 if the refund cancelled its debit. */
     OK,
-    /** The refund was accepted, and then ended without moving anything. */
+    /** The refund was accepted and then failed without moving money. */
     FAILED,
-    /** The refund was booked, and then its money came back out of the wallet. */
+    /** The refund was booked and then returned: its money left the wallet again. */
     RETURNED,
-    /** The wallet held less than the debit at that time. */
+    /** The balance was lower than the debit. */
     INSUFFICIENT_FUNDS,
-    /** A refund came before this debit and took its key; the debit moves nothing, ever. */
+    /** A refund arrived before this debit and cancelled it; the debit never moves money. */
     CANCELLED,
-    /** Everything was refunded before, or is about to be, or the debit never took anything. */
+    /** Booked and pending refunds already cover the debit, or the debit moved no money. */
     NOTHING_TO_REFUND,
-    /** Less than the asked amount is left to refund; nothing moved. */
+    /** The amount exceeds what is left to refund; nothing moved. */
     EXCEEDS_REFUNDABLE,
-    /** The debit is settled: it is neither refunded nor settled again. */
+    /** The debit is settled, so it cannot be refunded or settled again. */
     ALREADY_SETTLED,
-    /** Some of the debit is refunded, or about to be, so that it cannot be settled. */
+    /** The debit has booked or pending refunds, so it cannot be settled. */
     ALREADY_REFUNDED,
-    /** The debit never took anything, so that there is nothing to settle. */
+    /** The debit moved no money, so there is nothing to settle. */
     NOTHING_TO_SETTLE
 }

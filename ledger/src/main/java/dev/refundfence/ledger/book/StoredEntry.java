@@ -5,7 +5,7 @@ import dev.refundfence.ledger.book.StateTable.DebitState;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code wallet_tx} as the rules need it. */
+/** A row of {@code wallet_tx}. */
 record StoredEntry(
         EntryKey key,
         Op op,
@@ -14,19 +14,19 @@ record StoredEntry(
         @Nullable String requestHash,
         Status status,
         @Nullable String response,
-        Totals standing) {
+        Totals totals) {
 
-    /** A tombstone stands for whatever debit comes under its key, so that its hash is of no one. */
+    /** Whether the order repeats this entry's request. A tombstone has no hash and matches any debit. */
     boolean answers(Order order) {
         return requestHash == null ? order instanceof Order.Debit : requestHash.equals(order.hash());
     }
 
-    /** The debit that a refund or a settlement names. */
+    /** The key of the debit that this refund or settlement references. */
     EntryKey debitKey() {
         return key.other(Objects.requireNonNull(refTx, "a debit names no other entry"));
     }
 
-    /** What was said the last time that its status changed. */
+    /** The result stored at the last status change, marked as a replay. */
     Answer replay() {
         if (response == null) {
             throw new IllegalStateException("a committed entry has no answer: " + key);
@@ -34,23 +34,23 @@ record StoredEntry(
         return StoredJson.read(response).asReplay();
     }
 
-    /** What a replay says, with what was refunded of a debit since. */
+    /** Like {@link #replay}, with the current refunded amount. */
     Answer lookUp() {
-        return replay().withRefunded(standing.refundedMinor());
+        return replay().withRefunded(totals.refundedMinor());
     }
 
     /**
-     * What was done with an entry's money since. Each change is a value; whoever writes it names the value that it saw before.
+     * An entry's running totals. An update must pass the totals that it read before.
      *
-     * @param refundedMinor of a debit: the sum of what its refunds moved; of a refund: what it moved itself
-     * @param pendingMinor of a debit: the sum of its pending refunds, whose room is reserved; of all others 0
+     * @param refundedMinor for a debit, the sum of what its refunds moved; for a refund, what it moved
+     * @param pendingMinor for a debit, the sum of its pending refunds; otherwise 0
      * @param settled whether a debit is settled
      */
     record Totals(long refundedMinor, long pendingMinor, boolean settled) {
 
         static final Totals UNTOUCHED = new Totals(0, 0, false);
 
-        /** What no other refund can have any more. */
+        /** The amount that is no longer refundable. */
         long takenMinor() {
             return refundedMinor + pendingMinor;
         }
@@ -63,11 +63,11 @@ record StoredEntry(
             return new Totals(refundedMinor, pendingMinor + amountMinor, settled);
         }
 
-        Totals madeFinal() {
+        Totals asSettled() {
             return new Totals(refundedMinor, pendingMinor, true);
         }
 
-        /** Of a debit that took its money. */
+        /** Meaningful only for a booked debit. */
         DebitState state() {
             if (settled) {
                 return DebitState.SETTLED;

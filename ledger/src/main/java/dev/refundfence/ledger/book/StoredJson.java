@@ -5,11 +5,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers, and what events tell of them, as they are stored: JSON, with the names that callers see. */
+/** Reads and writes stored results and event data as JSON, with the field names of the API. */
 final class StoredJson {
 
-    // Entries are kept for ever, so a later version reads answers of an earlier one and the reverse: unknown fields
-    // pass.
+    // Entries are never deleted, so different versions read each other's JSON: unknown fields are ignored.
     private static final JsonMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .changeDefaultPropertyInclusion(value -> value.withValueInclusion(Include.NON_NULL))
@@ -18,8 +17,8 @@ final class StoredJson {
 
     private StoredJson() {}
 
-    static String write(Object told) {
-        return JSON.writeValueAsString(told);
+    static String write(Object value) {
+        return JSON.writeValueAsString(value);
     }
 
     static Answer read(String text) {

@@ -1,9 +1,9 @@
 package dev.refundfence.ledger.book;
 
 /**
- * A wallet as it stands.
+ * A wallet and its current balance.
  *
- * @param accountId its name in the caller's scope
+ * @param accountId its name in the client's scope
  * @param currency ISO 4217
  * @param balanceMinor minor units, never below zero
  */

@@ -6,7 +6,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.util.Optional;
 import org.jooq.DSLContext;
 
-/** The wallets of all callers; each caller sees its own. Safe for use by many threads. */
+/** Opens and reads wallets; each client sees only its own. Thread-safe. */
 public final class Wallets {
 
     private final LedgerTransactions transactions;
@@ -16,68 +16,69 @@ public final class Wallets {
     }
 
     /**
-     * Makes a wallet, or says how it compares with the one that was made before under this name.
+     * Opens a wallet, or compares the request with the existing wallet of that name.
      *
-     * @throws Busy when another holds the name too long; nothing was made
-     * @throws CommitUnknownException if the COMMIT was not acknowledged; asking again is safe
+     * @throws Busy if the row stayed locked too long; nothing was created
+     * @throws CommitUnknownException if the COMMIT was not acknowledged; a retry is safe
      */
     public Opened open(Opening opening) {
-        Optional<Refusal> wrong = Rules.wrongInItself(opening);
-        if (wrong.isPresent()) {
-            return new Opened.Refused(wrong.get());
+        Optional<Refusal> invalid = Rules.validate(opening);
+        if (invalid.isPresent()) {
+            return new Opened.Refused(invalid.get());
         }
         try {
-            return transactions.write(sql -> make(sql, opening));
+            return transactions.write(sql -> create(sql, opening));
         } catch (DuplicateKeyException exists) {
             return transactions.read(sql -> compare(new Balances(sql), opening));
         }
     }
 
-    /** The wallet as it stands; empty if this scope has none of that name. */
+    /** Empty if this scope has no wallet of that name. */
     public Optional<Wallet> find(String scope, String accountId) {
         return transactions.read(sql -> new Balances(sql).find(scope, accountId));
     }
 
-    private static Opened make(DSLContext sql, Opening opening) {
+    private static Opened create(DSLContext sql, Opening opening) {
         new Balances(sql).insert(opening);
         return new Opened.Made(new Wallet(opening.accountId(), opening.currency(), opening.balanceMinor()));
     }
 
     private static Opened compare(Balances balances, Opening opening) {
-        // Wallets are never deleted, so whoever has the name is there.
-        Wallet there = balances.find(opening.scope(), opening.accountId()).orElseThrow();
+        // Wallets are never deleted, so the one that caused the duplicate key exists.
+        Wallet existing = balances.find(opening.scope(), opening.accountId()).orElseThrow();
         if (balances.wasOpenedAs(opening)) {
-            return new Opened.AlreadyThere(there);
+            return new Opened.AlreadyExists(existing);
         }
-        String difference =
-                there.currency().equals(opening.currency()) ? "with another opening balance" : "in " + there.currency();
-        return new Opened.Different("account_id " + there.accountId() + " was made " + difference
+        String difference = existing.currency().equals(opening.currency())
+                ? "with another opening balance"
+                : "in " + existing.currency();
+        return new Opened.Different("account_id " + existing.accountId() + " was made " + difference
                 + "; repeat the first request unchanged, or choose another account_id");
     }
 
     /**
-     * A request to make a wallet.
+     * A request to open a wallet.
      *
-     * @param scope the caller that the wallet will belong to
+     * @param scope the client that owns the wallet
      * @param accountId its name, unique in the scope
-     * @param currency ISO 4217, for ever
-     * @param balanceMinor what it holds at first, minor units
+     * @param currency ISO 4217; never changes
+     * @param balanceMinor the opening balance in minor units
      */
     public record Opening(String scope, String accountId, String currency, long balanceMinor) {}
 
-    /** What became of a request to make a wallet. */
+    /** The result of opening a wallet. */
     public sealed interface Opened {
 
-        /** It was made now. */
+        /** Created by this request. */
         record Made(Wallet wallet) implements Opened {}
 
-        /** It was made before with the same currency and opening balance; the wallet is told as it stands now. */
-        record AlreadyThere(Wallet wallet) implements Opened {}
+        /** Exists with the same currency and opening balance; {@code wallet} has the current balance. */
+        record AlreadyExists(Wallet wallet) implements Opened {}
 
-        /** It was made before, and not like this; {@code detail} says what differs. */
+        /** Exists with other values; {@code detail} says which. */
         record Different(String detail) implements Opened {}
 
-        /** Wrong in itself. */
+        /** The request is invalid. */
         record Refused(Refusal refusal) implements Opened {}
     }
 }

@@ -22,14 +22,14 @@ import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that clients are told by webhook. Each is written with what makes it true, and no lock is held while one is sent: taking it
- * moves its next try ahead, so that it comes again if whoever took it dies. Thread-safe; every method throws the exceptions of {@link LedgerTransactions#run}
- * when the database failed and {@link Busy} when others held the rows too long.
+ * The outbox of webhook events. Each event is written in the transaction that causes it. No lock is held while it is sent: taking an
+ * event postpones its next try, so it becomes due again if the relay dies. Thread-safe; the public methods throw what {@link
+ * LedgerTransactions#run} throws.
  */
 public final class WebhookEvents {
 
-    // Small transactions: a pruning never holds more than these rows' locks.
-    private static final int PAGE_OF_OLD_ONES = 1_000;
+    // Limits how many row locks one pruning transaction holds.
+    private static final int PRUNE_PAGE = 1_000;
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
     private static final Field<Long> AGE =
@@ -37,7 +37,6 @@ public final class WebhookEvents {
 
     private final LedgerTransactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public WebhookEvents(LedgerTransactions transactions) {
         this.transactions = transactions;
     }
@@ -47,8 +46,8 @@ public final class WebhookEvents {
         return new ClientEvents(this, scope);
     }
 
-    /** What an event tells of. Names are the ones of answers; the balance is left out, for it is old when the event arrives. */
-    record Told(
+    /** An event's data, with the field names of {@link Answer}. The balance is left out, because it would be stale on arrival. */
+    record EventData(
             String txId,
             @Nullable String refTx,
             String accountId,
@@ -57,20 +56,20 @@ public final class WebhookEvents {
             String currency,
             Status status) {}
 
-    /** Writes down what the answer is worth telling, in the transaction that decides it. */
-    static void note(DSLContext sql, EntryKey key, Answer answer) {
+    /** Queues the event for this result, if it has one, in the transaction of {@code sql}. */
+    static void enqueue(DSLContext sql, EntryKey key, Answer answer) {
         EventType.of(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())
                         .set(WEBHOOK_EVENTS.SCOPE, key.scope())
                         .set(WEBHOOK_EVENTS.TYPE, type.word())
-                        .set(WEBHOOK_EVENTS.DATA, StoredJson.write(told(answer)))
+                        .set(WEBHOOK_EVENTS.DATA, StoredJson.write(data(answer)))
                         .execute());
     }
 
     /**
-     * The events of a client that are due, oldest first, each to be tried now. Nobody else gets them before {@code hold} is over, and what
-     * another is taking at this moment is passed over.
+     * Takes a client's due events, oldest first, and hides them from other relays for {@code hold}. Skips rows that another relay has
+     * locked.
      */
     public List<DueEvent> take(String scope, int atMost, Duration hold) {
         return transactions.write(sql -> {
@@ -87,37 +86,37 @@ public final class WebhookEvents {
         });
     }
 
-    /** It arrived, whoever else is trying it by now. */
+    /** Marks the event as delivered, even if another relay has taken it since. */
     public void delivered(DueEvent event) {
-        over(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
+        finish(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
     }
 
-    /** It did not arrive and is due again later, unless somebody took it since or it arrived all the same. */
-    public void later(DueEvent event, String trouble, Duration delay) {
+    /** Schedules a retry, unless the event was delivered or taken again since. */
+    public void later(DueEvent event, String error, Duration delay) {
         transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                 .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(delay))
-                .set(WEBHOOK_EVENTS.TROUBLE, trouble)
-                .where(isStill(event))
+                .set(WEBHOOK_EVENTS.TROUBLE, error)
+                .where(isCurrentTry(event))
                 .execute());
     }
 
-    /** It did not arrive and is not tried any more, unless somebody took it since or it arrived all the same. */
-    public void dead(DueEvent event, String trouble) {
-        over(isStill(event), DSL.inline((LocalDateTime) null), trouble);
+    /** Stops retrying, unless the event was delivered or taken again since. */
+    public void dead(DueEvent event, String error) {
+        finish(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
     }
 
-    /** Forgets what is older, whatever became of it, a page at a time. Answers how many. */
-    public int prune(Duration older) {
+    /** Deletes the events older than {@code age}, delivered or not, and returns how many. */
+    public int prune(Duration age) {
         int all = 0;
         int page;
         do {
             page = transactions.write(sql -> sql.deleteFrom(WEBHOOK_EVENTS)
-                    .where(WEBHOOK_EVENTS.CREATED_AT.lt(in(older.negated())))
+                    .where(WEBHOOK_EVENTS.CREATED_AT.lt(in(age.negated())))
                     .orderBy(WEBHOOK_EVENTS.CREATED_AT)
-                    .limit(PAGE_OF_OLD_ONES)
+                    .limit(PRUNE_PAGE)
                     .execute());
             all += page;
-        } while (page == PAGE_OF_OLD_ONES);
+        } while (page == PRUNE_PAGE);
         return all;
     }
 
@@ -139,16 +138,16 @@ public final class WebhookEvents {
                 .fetch(WebhookEvents::read);
     }
 
-    private void over(Condition which, Field<LocalDateTime> deliveredAt, @Nullable String trouble) {
+    private void finish(Condition which, Field<LocalDateTime> deliveredAt, @Nullable String error) {
         transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                 .set(WEBHOOK_EVENTS.NEXT_TRY_AT, (LocalDateTime) null)
                 .set(WEBHOOK_EVENTS.DELIVERED_AT, deliveredAt)
-                .set(WEBHOOK_EVENTS.TROUBLE, trouble)
+                .set(WEBHOOK_EVENTS.TROUBLE, error)
                 .where(which)
                 .execute());
     }
 
-    private static Condition isStill(DueEvent event) {
+    private static Condition isCurrentTry(DueEvent event) {
         return WEBHOOK_EVENTS
                 .ID
                 .eq(event.id())
@@ -161,8 +160,8 @@ public final class WebhookEvents {
                 "UTC_TIMESTAMP(6) + INTERVAL {0} SECOND", SQLDataType.LOCALDATETIME, DSL.inline(delay.toSeconds()));
     }
 
-    private static Told told(Answer answer) {
-        return new Told(
+    private static EventData data(Answer answer) {
+        return new EventData(
                 answer.txId(),
                 answer.refTx(),
                 answer.accountId(),
@@ -182,8 +181,7 @@ public final class WebhookEvents {
                 Duration.ofSeconds(row.get(AGE)));
     }
 
-    /** The events of one client, as its relay knows them. */
-    record ClientEvents(WebhookEvents events, String scope) implements EventSource {
+    private record ClientEvents(WebhookEvents events, String scope) implements EventSource {
 
         @Override
         public List<DueEvent> take(int atMost, Duration hold) {
@@ -196,13 +194,13 @@ public final class WebhookEvents {
         }
 
         @Override
-        public void later(DueEvent event, String trouble, Duration delay) {
-            events.later(event, trouble, delay);
+        public void later(DueEvent event, String error, Duration delay) {
+            events.later(event, error, delay);
         }
 
         @Override
-        public void dead(DueEvent event, String trouble) {
-            events.dead(event, trouble);
+        public void dead(DueEvent event, String error) {
+            events.dead(event, error);
         }
 
         @Override
@@ -213,11 +211,10 @@ public final class WebhookEvents {
         }
     }
 
-    /** What a webhook tells. */
-    enum EventType {
-        /** The refund is booked. What moved is {@code refunded_minor}. */
+    private enum EventType {
+        /** The refund is booked; {@code refunded_minor} is the amount moved. */
         REFUND_SUCCEEDED("refund.succeeded"),
-        /** The refund moved nothing, or its money came back; its status says which. */
+        /** The refund moved no money or was returned; its status says which. */
         REFUND_FAILED("refund.failed");
 
         private final String word;
@@ -231,7 +228,7 @@ public final class WebhookEvents {
             return word;
         }
 
-        /** What an answer is worth telling; empty for debits, whose caller hears everything in the reply. */
+        /** The event for a result; empty for debits and settlements, whose response is already final. */
         static Optional<EventType> of(Answer answer) {
             return answer.op() == Op.REFUND ? ofRefund(answer.status()) : Optional.empty();
         }
@@ -241,9 +238,9 @@ public final class WebhookEvents {
                 case OK -> Optional.of(REFUND_SUCCEEDED);
                 case FAILED, RETURNED, NOTHING_TO_REFUND, EXCEEDS_REFUNDABLE, ALREADY_SETTLED ->
                     Optional.of(REFUND_FAILED);
-                // How it ends is told when it has ended.
+                // The event follows when the refund ends.
                 case PENDING -> Optional.empty();
-                // No refund ever says these.
+                // A refund never has these statuses.
                 case INSUFFICIENT_FUNDS, CANCELLED, ALREADY_REFUNDED, NOTHING_TO_SETTLE -> Optional.empty();
             };
         }

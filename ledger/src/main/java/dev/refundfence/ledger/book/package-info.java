@@ -1,4 +1,4 @@
-/** The rules of the ledger and their SQL: one transaction per entry, insert first, no HTTP and no framework. */
+/** The ledger's booking rules and their SQL, with one transaction per entry. */
 @NullMarked
 package dev.refundfence.ledger.book;
 

@@ -21,55 +21,52 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Bookings. Business answers, refusals included, are 200, and 202 while the work is pending: they are stored, and the same
- * request hears them again.
+ * The booking endpoints. Business results, including refusals, have status 200 (202 while pending) and are replayed for a repeated
+ * request.
  */
 @RestController
 @RequestMapping("/ledger/v1")
 class BookController {
 
-    private final RequestReader calls;
+    private final RequestReader requests;
     private final Book book;
     private final Executions executions;
 
-    BookController(RequestReader calls, Book book, ObjectProvider<Executions> chosen) {
-        this.calls = calls;
+    BookController(RequestReader requests, Book book, ObjectProvider<Executions> executions) {
+        this.requests = requests;
         this.book = book;
-        // Long work exists only where somebody asks for it.
-        this.executions = chosen.getIfAvailable(() -> order -> Execution.AT_ONCE);
+        // Refunds are pending only if an Executions bean exists, as with fault injection.
+        this.executions = executions.getIfAvailable(() -> order -> Execution.AT_ONCE);
     }
 
-    /** The body of a debit. */
     record DebitBody(String accountId, long amountMinor, String currency) {}
 
-    /** The body of a refund. */
     record RefundBody(String refTx, String accountId, long amountMinor, String currency) {}
 
-    /** The body of a settlement. */
     record SettlementBody(String refTx) {}
 
     @PostMapping("/debits")
     Answer debit(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedCall<DebitBody> call = calls.readKeyed(request, DebitBody.class);
-        DebitBody body = call.body();
+        RequestReader.KeyedRequest<DebitBody> signed = requests.readKeyed(request, DebitBody.class);
+        DebitBody body = signed.body();
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Debit(new EntryKey(call.scope(), call.key()), movement), response);
+        return book(new Order.Debit(new EntryKey(signed.scope(), signed.key()), movement), response);
     }
 
     @PostMapping("/refunds")
     Answer refund(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedCall<RefundBody> call = calls.readKeyed(request, RefundBody.class);
-        RefundBody body = call.body();
+        RequestReader.KeyedRequest<RefundBody> signed = requests.readKeyed(request, RefundBody.class);
+        RefundBody body = signed.body();
         String refTx = Names.inBody("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Refund(new EntryKey(call.scope(), call.key()), refTx, movement), response);
+        return book(new Order.Refund(new EntryKey(signed.scope(), signed.key()), refTx, movement), response);
     }
 
     @PostMapping("/settlements")
     Answer settlement(HttpServletRequest request, HttpServletResponse response) {
-        RequestReader.KeyedCall<SettlementBody> call = calls.readKeyed(request, SettlementBody.class);
-        String refTx = Names.inBody("ref_tx", call.body().refTx());
-        return book(new Order.Settlement(new EntryKey(call.scope(), call.key()), refTx), response);
+        RequestReader.KeyedRequest<SettlementBody> signed = requests.readKeyed(request, SettlementBody.class);
+        String refTx = Names.inBody("ref_tx", signed.body().refTx());
+        return book(new Order.Settlement(new EntryKey(signed.scope(), signed.key()), refTx), response);
     }
 
     private static Movement movement(String accountId, long amountMinor, String currency) {
@@ -87,7 +84,7 @@ class BookController {
                 throw new ProblemException(
                         LedgerProblem.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + order.key().txId()
-                                + " is being executed; send the same request again to hear its answer");
+                                + " is being executed; send the same request again to get its result");
             case Booked.Refused refused -> throw LedgerProblem.of(refused.refusal());
         };
     }

@@ -4,7 +4,7 @@ import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.ledger.book.Refusal;
 
-/** What the ledger refuses beside what any signed call may meet, in the order in which it is checked. */
+/** The ledger's own problem codes, in the order in which they are checked. */
 enum LedgerProblem implements ProblemCode {
     IDEMPOTENCY_KEY_CONFLICT(422, "Idempotency-Key used for something else"),
     REF_TX_INVALID(422, "ref_tx invalid"),

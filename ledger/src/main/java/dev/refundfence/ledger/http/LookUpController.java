@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.http;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Book;
@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Look-ups: what a client that lost a reply asks instead of sending again. */
+/** The look-up endpoints, which a client uses after a lost response instead of sending again. */
 @RestController
 @RequestMapping("/ledger/v1")
 class LookUpController {
@@ -24,17 +24,17 @@ class LookUpController {
     private static final int MAX_PAGE = 500;
     private static final String DEFAULT_PAGE = "100";
 
-    private final RequestReader calls;
+    private final RequestReader requests;
     private final Book book;
 
-    LookUpController(RequestReader calls, Book book) {
-        this.calls = calls;
+    LookUpController(RequestReader requests, Book book) {
+        this.requests = requests;
         this.book = book;
     }
 
     @GetMapping("/transactions/{tx}")
     Answer transaction(HttpServletRequest request, @PathVariable String tx) {
-        return book.find(new EntryKey(calls.client(request), tx)).orElseThrow(() -> notFound("transaction", tx));
+        return book.find(new EntryKey(requests.client(request), tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
@@ -43,9 +43,9 @@ class LookUpController {
             @PathVariable String tx,
             @RequestParam(defaultValue = DEFAULT_PAGE) String limit,
             @RequestParam(required = false) @Nullable String cursor) {
-        EntryKey debit = new EntryKey(calls.client(request), tx);
+        EntryKey debit = new EntryKey(requests.client(request), tx);
         int size = size(limit);
-        // One more than asked for tells whether another page follows.
+        // The extra row shows whether another page follows.
         List<Answer> found = book.refundsOf(debit, cursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
         if (found.size() <= size) {
             return new Page(found, null);
@@ -56,7 +56,7 @@ class LookUpController {
 
     private static int size(String limit) {
         if (!limit.matches("[1-9][0-9]{0,2}") || Integer.parseInt(limit) > MAX_PAGE) {
-            throw new ProblemException(CallProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE);
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE);
         }
         return Integer.parseInt(limit);
     }
@@ -64,12 +64,12 @@ class LookUpController {
     private static @Nullable String cursor(@Nullable String cursor) {
         if (cursor != null && !Names.isName(cursor)) {
             throw new ProblemException(
-                    CallProblem.PARAMETER_INVALID, "cursor must be a next_cursor of this listing, or be left out");
+                    RequestProblem.PARAMETER_INVALID, "cursor must be a next_cursor of this listing, or be left out");
         }
         return cursor;
     }
 
     private static ProblemException notFound(String what, String tx) {
-        return new ProblemException(CallProblem.NOT_FOUND, "this client has no " + what + " " + tx);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no " + what + " " + tx);
     }
 }

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.http;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Problem;
-import dev.refundfence.http.ProblemAnswers;
+import dev.refundfence.http.ProblemResponses;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -12,9 +12,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** What the book throws, as problems. */
+/** Maps the ledger's database exceptions to problem responses. */
 @RestControllerAdvice
-class Problems extends ProblemAnswers {
+class Problems extends ProblemResponses {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
 
@@ -23,7 +23,7 @@ class Problems extends ProblemAnswers {
         LOG.warn("Busy: {}", busy.getMessage());
         return respond(
                 LedgerProblem.BUSY.with(
-                        "others hold the same rows or all connections; this request booked nothing, send the same request again"),
+                        "the rows are locked or all connections are in use; nothing was booked, send the same request again"),
                 retryAfter(SOON));
     }
 
@@ -31,7 +31,7 @@ class Problems extends ProblemAnswers {
     ResponseEntity<Problem> database(RuntimeException failure) {
         LOG.error("The database failed", failure);
         return respond(
-                CallProblem.DATABASE_UNAVAILABLE.with("whether it was booked is not known;"
+                RequestProblem.DATABASE_UNAVAILABLE.with("whether it was booked is not known;"
                         + " send the same request with the same Idempotency-Key again"),
                 retryAfter(SOON));
     }

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.http;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
@@ -17,30 +17,29 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Wallets: made by a client, seen by that client only. */
+/** The wallet endpoints. A client sees only its own wallets. */
 @RestController
 @RequestMapping("/ledger/v1/wallets")
 class WalletsController {
 
-    private final RequestReader calls;
+    private final RequestReader requests;
     private final Wallets wallets;
 
-    WalletsController(RequestReader calls, Wallets wallets) {
-        this.calls = calls;
+    WalletsController(RequestReader requests, Wallets wallets) {
+        this.requests = requests;
         this.wallets = wallets;
     }
 
-    /** The body of a request to make a wallet. */
     record OpeningBody(String accountId, String currency, long balanceMinor) {}
 
     @PostMapping
     ResponseEntity<Wallet> open(HttpServletRequest request) {
-        RequestReader.Call<OpeningBody> call = calls.read(request, OpeningBody.class);
-        OpeningBody body = call.body();
+        RequestReader.Request<OpeningBody> signed = requests.read(request, OpeningBody.class);
+        OpeningBody body = signed.body();
         String account = Names.inBody("account_id", body.accountId());
-        return switch (wallets.open(new Opening(call.scope(), account, body.currency(), body.balanceMinor()))) {
+        return switch (wallets.open(new Opening(signed.scope(), account, body.currency(), body.balanceMinor()))) {
             case Opened.Made made -> ResponseEntity.status(HttpStatus.CREATED).body(made.wallet());
-            case Opened.AlreadyThere there -> ResponseEntity.ok(there.wallet());
+            case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case Opened.Different different ->
                 throw new ProblemException(LedgerProblem.WALLET_CONFLICT, different.detail());
             case Opened.Refused refused -> throw LedgerProblem.of(refused.refusal());
@@ -49,8 +48,8 @@ class WalletsController {
 
     @GetMapping("/{account}")
     Wallet show(HttpServletRequest request, @PathVariable String account) {
-        return wallets.find(calls.client(request), account)
+        return wallets.find(requests.client(request), account)
                 .orElseThrow(() -> new ProblemException(
-                        CallProblem.NOT_FOUND, "account_id " + account + " is no wallet of this client"));
+                        RequestProblem.NOT_FOUND, "account_id " + account + " is no wallet of this client"));
     }
 }

@@ -1,4 +1,4 @@
-/** The ledger over HTTP: calls are read strictly in one place, answers are the book's, errors are RFC 9457 problems. */
+/** The ledger's HTTP API. */
 @NullMarked
 package dev.refundfence.ledger.http;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * The stories that everybody tells about idempotent money movements, with their numbers, over HTTP as a client lives them: a
- * wallet that opens with 1000, and debits of 100. On whichever database a subclass names.
+ * The textbook cases of idempotent money movement, over HTTP: a wallet that opens with 1000, and debits of 100. Subclasses choose the
+ * database.
  */
 abstract class ArticleNumbers {
 
@@ -42,7 +42,7 @@ abstract class ArticleNumbers {
         assertThat(balance()).isEqualTo(900);
     }
 
-    /** Two keys for one business fact book twice more: the ledger cannot see that they mean the same. */
+    /** The ledger cannot know that different keys mean the same operation. */
     @Test
     void balance_is_700_after_the_same_debit_came_again_under_two_keys_with_a_session_in_them() {
         caller.debit("pay-1", 100);
@@ -111,7 +111,7 @@ abstract class ArticleNumbers {
     }
 
     @Test
-    void key_that_another_request_holds_too_long_is_in_progress_and_heard_later() throws Exception {
+    void key_that_another_request_holds_too_long_is_in_progress_and_can_be_retried() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.holdKey(caller.scope(), "pay-1");
             Reply reply = caller.debit("pay-1", 100);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** On a ledger of its own: what it damages would be a difference to every other test. */
+/** Uses its own ledger, because it corrupts rows that other tests would audit. */
 @Tag("service")
 class AuditTest {
 
@@ -31,23 +31,23 @@ class AuditTest {
 
     private final Shop shop = Shop.with(ledger, 1000);
 
-    private void business() {
-        shop.ask(shop.debit("pay-1", 500));
-        shop.ask(shop.debit("pay-2", 5000));
-        shop.ask(shop.refund("refund-1", "pay-1", 200));
-        shop.ask(shop.refund("refund-2", "pay-1", 900));
-        shop.ask(shop.refund("refund-3", "pay-3", 100));
-        shop.ask(shop.debit("pay-4", 10));
-        shop.ask(shop.settlement("settle-4", "pay-4"));
-        shop.ask(shop.debit("pay-5", 30));
-        shop.askPending("refund-5", "pay-5", 20);
-        shop.ask(shop.refund("refund-6", "pay-5", 10));
+    private void bookSampleEntries() {
+        shop.book(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-2", 5000));
+        shop.book(shop.refund("refund-1", "pay-1", 200));
+        shop.book(shop.refund("refund-2", "pay-1", 900));
+        shop.book(shop.refund("refund-3", "pay-3", 100));
+        shop.book(shop.debit("pay-4", 10));
+        shop.book(shop.settlement("settle-4", "pay-4"));
+        shop.book(shop.debit("pay-5", 30));
+        shop.bookPending("refund-5", "pay-5", 20);
+        shop.book(shop.refund("refund-6", "pay-5", 10));
         shop.returnRefund("refund-6");
     }
 
     @Test
     void books_that_are_right_show_no_difference() {
-        business();
+        bookSampleEntries();
         assertThat(ledger.audit().differences()).noneMatch(this::isMine);
     }
 
@@ -104,7 +104,7 @@ class AuditTest {
     }
 
     private void damage(String sql) throws SQLException {
-        business();
+        bookSampleEntries();
         damageAll(sql + (sql.contains("WHERE") ? " AND" : " WHERE") + " scope = '" + shop.scope() + "'");
     }
 

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two and three sessions at once, stepped by the locks that the test holds. */
+/** Races of two or three sessions, stepped by locks that the test holds. */
 abstract class BookRaces {
 
-    // The words in the server's list of sessions that tell where a session waits.
+    // Fragments of the statements in the server's process list that show where a session waits.
     private static final String INSERTING = "insert into `wallet_tx`";
     private static final String LOCKING_WALLET = "from `wallets`";
     private static final String LOCKING_DEBIT = "from `wallet_tx`";
@@ -50,7 +50,7 @@ abstract class BookRaces {
     }
 
     @Test
-    void second_request_with_the_same_key_waits_for_the_first_one_s_commit_and_hears_its_answer() throws Exception {
+    void second_request_with_the_same_key_waits_for_the_first_commit_and_replays_its_result() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<Booked> first = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -72,9 +72,9 @@ abstract class BookRaces {
         assertThat(shop.balance()).isEqualTo(700);
     }
 
-    /** When the holder rolls back, both hold a shared lock and want the exclusive one: InnoDB ends one, and it tries again. */
+    /** When the holder rolls back, both hold a shared lock and need the exclusive one. InnoDB aborts one, which retries. */
     @Test
-    void of_two_that_wait_for_a_key_that_is_given_up_one_executes_and_the_other_hears_it() throws Exception {
+    void of_two_requests_waiting_for_a_released_key_one_executes_and_the_other_replays() throws Exception {
         sessions.holdKey(shop.scope(), "pay-1");
         List<CompletableFuture<Booked>> both = Stream.of(1, 2)
                 .map(i -> inBackground(ledger.book(), shop.debit("pay-1", 300)))
@@ -89,7 +89,7 @@ abstract class BookRaces {
     }
 
     @Test
-    void refund_that_meets_its_debit_at_the_door_refunds_it_once_it_is_in() throws Exception {
+    void refund_waits_for_its_uncommitted_debit_and_then_refunds_it() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<Booked> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -102,7 +102,7 @@ abstract class BookRaces {
     }
 
     @Test
-    void debit_that_meets_its_refund_at_the_door_is_cancelled_once_that_is_in() throws Exception {
+    void debit_waits_for_its_uncommitted_refund_and_is_then_cancelled() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<Booked> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -116,7 +116,7 @@ abstract class BookRaces {
 
     @Test
     void two_refunds_at_once_take_no_more_than_the_debit() throws Exception {
-        shop.ask(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         List<CompletableFuture<Booked>> both = Stream.of("refund-1", "refund-2")
                 .map(key -> inBackground(ledger.book(), shop.refund(key, "pay-1", 300)))
@@ -143,7 +143,7 @@ abstract class BookRaces {
         assertThat(shop.balance()).isEqualTo(400);
     }
 
-    /** The test's session has written more, so InnoDB ends the book's. */
+    /** The test's session has written more, so InnoDB aborts the book's session. */
     @Test
     void deadlock_is_tried_again_from_the_start_and_books_once() throws Exception {
         for (int i = 0; i < 20; i++) {
@@ -167,7 +167,7 @@ abstract class BookRaces {
                 .hasMessageContaining("3 times");
         sessions.rollBack();
         assertThat(ledger.book().find(shop.key("pay-1"))).isEmpty();
-        assertThat(shop.ask(shop.debit("pay-1", 300)).replayed()).isFalse();
+        assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
         assertThat(shop.balance()).isEqualTo(700);
     }
 
@@ -180,7 +180,7 @@ abstract class BookRaces {
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(DatabaseFailedException.class);
         sessions.rollBack();
-        assertThat(shop.ask(shop.debit("pay-1", 300)).replayed()).isFalse();
+        assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
         assertThat(shop.balance()).isEqualTo(700);
     }
 
@@ -190,12 +190,12 @@ abstract class BookRaces {
         sessions.holdKey(shop.scope(), "pay-1");
         assertThat(ledger.book().book(shop.debit("pay-1", 300))).isInstanceOf(Booked.InProgress.class);
         sessions.rollBack();
-        assertThat(shop.ask(shop.debit("pay-1", 300)).replayed()).isFalse();
+        assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
     }
 
     @Test
     void settlement_and_refund_at_once_exclude_each_other() throws Exception {
-        shop.ask(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         CompletableFuture<Booked> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
         CompletableFuture<Booked> settlement = inBackground(ledger.book(), shop.settlement("settle-1", "pay-1"));
@@ -205,13 +205,13 @@ abstract class BookRaces {
         assertThat(answer(refund).status()).isEqualTo(refunded ? Status.OK : Status.ALREADY_SETTLED);
         assertThat(answer(settlement).status()).isEqualTo(refunded ? Status.ALREADY_REFUNDED : Status.OK);
         assertThat(shop.balance()).isEqualTo(refunded ? 1000 : 500);
-        shop.assertRight();
+        shop.assertConsistent();
     }
 
     @Test
-    void replay_that_comes_while_a_pending_refund_ends_waits_and_hears_how() throws Exception {
-        shop.ask(shop.debit("pay-1", 500));
-        shop.askPending("refund-1", "pay-1", 200);
+    void replay_waits_while_a_pending_refund_ends_and_returns_the_final_status() throws Exception {
+        shop.book(shop.debit("pay-1", 500));
+        shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);
         CompletableFuture<Changed> finish = inBackground(() -> shop.finish("refund-1", Ending.OK));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -227,8 +227,8 @@ abstract class BookRaces {
 
     @Test
     void two_that_end_one_refund_at_once_end_it_once() throws Exception {
-        shop.ask(shop.debit("pay-1", 500));
-        shop.askPending("refund-1", "pay-1", 200);
+        shop.book(shop.debit("pay-1", 500));
+        shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdDebit(shop, "refund-1");
         List<CompletableFuture<Changed>> both = Stream.of(Ending.OK, Ending.FAILED)
                 .map(ending -> inBackground(() -> shop.finish("refund-1", ending)))
@@ -239,6 +239,6 @@ abstract class BookRaces {
                         .filter(changed -> changed instanceof Changed.Made))
                 .hasSize(1);
         assertThat(shop.balance()).isEqualTo(shop.lookUp("refund-1").status() == Status.OK ? 700 : 500);
-        shop.assertRight();
+        shop.assertConsistent();
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code docs/ledger.md}, one by one, on whichever database a subclass names. */
+/** The rules of {@code docs/ledger.md}, one by one. Subclasses choose the database. */
 abstract class BookRules {
 
     private final TestLedger ledger;
@@ -26,31 +26,31 @@ abstract class BookRules {
     }
 
     @Test
-    void debit_moves_the_balance_once_and_says_the_same_again() {
+    void debit_moves_the_balance_once_and_is_replayed() {
         Shop shop = shop(1000);
-        Answer first = shop.ask(shop.debit("pay-1", 300));
+        Answer first = shop.book(shop.debit("pay-1", 300));
         assertThat(first)
                 .isEqualTo(new Answer(Op.DEBIT, Status.OK, "pay-1", null, Shop.WALLET, 300, "TWD", 700, 0, false));
-        assertThat(shop.ask(shop.debit("pay-1", 300))).isEqualTo(first.asReplay());
+        assertThat(shop.book(shop.debit("pay-1", 300))).isEqualTo(first.asReplay());
         assertThat(shop.balance()).isEqualTo(700);
     }
 
     @Test
     void refused_debit_is_replayed_whatever_the_balance_is_by_then() {
         Shop shop = shop(500);
-        shop.ask(shop.debit("pay-1", 500));
-        Answer refused = shop.ask(shop.debit("pay-2", 100));
-        shop.ask(shop.refund("refund-1", "pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
+        Answer refused = shop.book(shop.debit("pay-2", 100));
+        shop.book(shop.refund("refund-1", "pay-1", 500));
         assertThat(refused.status()).isEqualTo(Status.INSUFFICIENT_FUNDS);
-        assertThat(shop.ask(shop.debit("pay-2", 100))).isEqualTo(refused.asReplay());
+        assertThat(shop.book(shop.debit("pay-2", 100))).isEqualTo(refused.asReplay());
         assertThat(shop.balance()).isEqualTo(500);
     }
 
     @Test
-    void same_key_with_any_other_meaning_is_refused_and_books_nothing() {
+    void same_key_with_any_other_field_is_refused_and_books_nothing() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 1000);
-        shop.ask(shop.debit("pay-1", 300));
+        shop.book(shop.debit("pay-1", 300));
         Stream.of(
                         shop.debit("pay-1", 301),
                         shop.debit("pay-1", 0),
@@ -65,9 +65,9 @@ abstract class BookRules {
     @Test
     void refund_key_with_another_debit_is_refused() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 300));
-        shop.ask(shop.debit("pay-2", 300));
-        shop.ask(shop.refund("refund-1", "pay-1", 100));
+        shop.book(shop.debit("pay-1", 300));
+        shop.book(shop.debit("pay-2", 300));
+        shop.book(shop.refund("refund-1", "pay-1", 100));
         assertThat(shop.refusal(shop.refund("refund-1", "pay-2", 100))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
         assertThat(shop.balance()).isEqualTo(500);
     }
@@ -76,8 +76,8 @@ abstract class BookRules {
     void same_key_of_another_scope_is_another_entry() {
         Shop one = shop(1000);
         Shop two = shop(1000);
-        assertThat(one.ask(one.debit("pay-1", 100)).replayed()).isFalse();
-        assertThat(two.ask(two.debit("pay-1", 200)).replayed()).isFalse();
+        assertThat(one.book(one.debit("pay-1", 100)).replayed()).isFalse();
+        assertThat(two.book(two.debit("pay-1", 200)).replayed()).isFalse();
         assertThat(one.balance()).isEqualTo(900);
         assertThat(two.balance()).isEqualTo(800);
     }
@@ -85,24 +85,24 @@ abstract class BookRules {
     @Test
     void keys_that_differ_in_case_are_two_keys() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 100));
-        assertThat(shop.ask(shop.debit("PAY-1", 100)).replayed()).isFalse();
+        shop.book(shop.debit("pay-1", 100));
+        assertThat(shop.book(shop.debit("PAY-1", 100)).replayed()).isFalse();
         assertThat(shop.balance()).isEqualTo(800);
     }
 
-    /** Nothing here can see that such keys mean one business fact; the documentation says so first. */
+    /** The ledger cannot know that such keys mean one operation; docs/ledger.md warns of this. */
     @Test
     void key_with_a_session_in_it_charges_twice() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("order-1:session-a", 100));
-        shop.ask(shop.debit("order-1:session-b", 100));
+        shop.book(shop.debit("order-1:session-a", 100));
+        shop.book(shop.debit("order-1:session-b", 100));
         assertThat(shop.balance()).isEqualTo(800);
     }
 
     @Test
     void refunds_of_a_debit_add_up_to_at_most_the_debit() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 300))).isEqualTo(Status.OK);
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 201))).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         assertThat(shop.status(shop.refund("refund-3", "pay-1", 200))).isEqualTo(Status.OK);
@@ -115,9 +115,9 @@ abstract class BookRules {
     @Test
     void refund_says_what_it_moved_itself_and_of_which_debit() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 500));
-        shop.ask(shop.refund("refund-1", "pay-1", 300));
-        assertThat(shop.ask(shop.refund("refund-2", "pay-1", 100)))
+        shop.book(shop.debit("pay-1", 500));
+        shop.book(shop.refund("refund-1", "pay-1", 300));
+        assertThat(shop.book(shop.refund("refund-2", "pay-1", 100)))
                 .isEqualTo(new Answer(
                         Op.REFUND, Status.OK, "refund-2", "pay-1", Shop.WALLET, 100, "TWD", 900, 100, false));
     }
@@ -125,17 +125,17 @@ abstract class BookRules {
     @Test
     void refused_refund_is_stored_and_replayed() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 500));
-        Answer refused = shop.ask(shop.refund("refund-1", "pay-1", 501));
+        shop.book(shop.debit("pay-1", 500));
+        Answer refused = shop.book(shop.refund("refund-1", "pay-1", 501));
         assertThat(refused.refundedMinor()).isZero();
-        assertThat(shop.ask(shop.refund("refund-1", "pay-1", 501))).isEqualTo(refused.asReplay());
+        assertThat(shop.book(shop.refund("refund-1", "pay-1", 501))).isEqualTo(refused.asReplay());
         assertThat(shop.refusal(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
     }
 
     @Test
     void refund_of_a_refused_debit_has_nothing_to_refund() {
         Shop shop = shop(100);
-        shop.ask(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Status.NOTHING_TO_REFUND);
         assertThat(shop.balance()).isEqualTo(100);
     }
@@ -144,10 +144,10 @@ abstract class BookRules {
     void refund_before_its_debit_cancels_it_whatever_the_debit_says() {
         Shop shop = shop(1000);
         shop.open("other", "USD", 1000);
-        Answer refund = shop.ask(shop.refund("refund-1", "pay-1", 300));
+        Answer refund = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(refund.status()).isEqualTo(Status.OK);
         assertThat(refund.refundedMinor()).isZero();
-        Answer late = shop.ask(shop.debit("pay-1", 300));
+        Answer late = shop.book(shop.debit("pay-1", 300));
         assertThat(late)
                 .isEqualTo(new Answer(Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
         assertThat(shop.status(new Order.Debit(shop.key("pay-1"), new Movement("other", 7, "USD"))))
@@ -158,15 +158,15 @@ abstract class BookRules {
     @Test
     void second_refund_of_a_cancelled_debit_has_nothing_to_refund() {
         Shop shop = shop(1000);
-        Answer first = shop.ask(shop.refund("refund-1", "pay-1", 300));
+        Answer first = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 300))).isEqualTo(Status.NOTHING_TO_REFUND);
-        assertThat(shop.ask(shop.refund("refund-1", "pay-1", 300))).isEqualTo(first.asReplay());
+        assertThat(shop.book(shop.refund("refund-1", "pay-1", 300))).isEqualTo(first.asReplay());
     }
 
     @Test
     void refund_under_the_key_of_a_cancelled_debit_is_refused() {
         Shop shop = shop(1000);
-        shop.ask(shop.refund("refund-1", "pay-1", 300));
+        shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.refusal(shop.refund("pay-1", "pay-0", 300))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
     }
 
@@ -174,15 +174,15 @@ abstract class BookRules {
     void refund_that_does_not_fit_its_debit_is_refused_and_leaves_its_key_free() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
-        shop.ask(shop.debit("pay-1", 300));
-        shop.ask(shop.refund("refund-0", "pay-1", 1));
+        shop.book(shop.debit("pay-1", 300));
+        shop.book(shop.refund("refund-0", "pay-1", 1));
         assertThat(shop.refusal(refund(shop, "pay-1", new Movement("other", 100, "TWD"))))
                 .isEqualTo(Reason.ACCOUNT_MISMATCH);
         assertThat(shop.refusal(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "USD"))))
                 .isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(shop.refusal(refund(shop, "refund-0", new Movement(Shop.WALLET, 100, "TWD"))))
                 .isEqualTo(Reason.REF_TX_INVALID);
-        assertThat(shop.ask(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "TWD")))
+        assertThat(shop.book(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "TWD")))
                         .replayed())
                 .isFalse();
     }
@@ -201,10 +201,10 @@ abstract class BookRules {
     }
 
     @Test
-    void look_up_says_the_answer_again_with_what_was_refunded_since() {
+    void look_up_returns_the_stored_result_with_the_current_refunded_amount() {
         Shop shop = shop(1000);
-        Answer debit = shop.ask(shop.debit("pay-1", 500));
-        Answer refund = shop.ask(shop.refund("refund-1", "pay-1", 200));
+        Answer debit = shop.book(shop.debit("pay-1", 500));
+        Answer refund = shop.book(shop.refund("refund-1", "pay-1", 200));
         assertThat(ledger.book().find(shop.key("pay-1")))
                 .contains(debit.asReplay().withRefunded(200));
         assertThat(ledger.book().find(shop.key("refund-1"))).contains(refund.asReplay());
@@ -213,8 +213,8 @@ abstract class BookRules {
     @Test
     void refunds_of_a_debit_are_listed_by_key_page_by_page_refused_ones_included() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 500));
-        List.of("b", "a", "c").forEach(key -> shop.ask(shop.refund(key, "pay-1", 400)));
+        shop.book(shop.debit("pay-1", 500));
+        List.of("b", "a", "c").forEach(key -> shop.book(shop.refund(key, "pay-1", 400)));
         assertThat(page(shop, null, 2)).containsExactly("a", "b");
         assertThat(page(shop, "b", 2)).containsExactly("c");
         assertThat(ledger.book().refundsOf(shop.key("a"), null, 2)).isEmpty();
@@ -228,9 +228,9 @@ abstract class BookRules {
                 .mapToObj(i ->
                         i % 3 == 2 ? shop.refund("refund-" + i, "pay-" + (i - 1), 90) : shop.debit("pay-" + i, 100 + i))
                 .toList();
-        List<Answer> first = batch.stream().map(shop::ask).toList();
+        List<Answer> first = batch.stream().map(shop::book).toList();
         long balance = shop.balance();
-        assertThat(batch.stream().map(shop::ask))
+        assertThat(batch.stream().map(shop::book))
                 .containsExactlyElementsOf(first.stream().map(Answer::asReplay).toList());
         assertThat(shop.balance()).isEqualTo(balance);
         assertThat(ledger.audit().differences())
@@ -238,10 +238,10 @@ abstract class BookRules {
     }
 
     @Test
-    void wallet_is_made_once_and_only_like_that() {
+    void wallet_is_opened_once_and_a_different_opening_is_refused() {
         Shop shop = shop(1000);
-        shop.ask(shop.debit("pay-1", 300));
-        assertThat(open(shop, "TWD", 1000)).isEqualTo(new Opened.AlreadyThere(new Wallet(Shop.WALLET, "TWD", 700)));
+        shop.book(shop.debit("pay-1", 300));
+        assertThat(open(shop, "TWD", 1000)).isEqualTo(new Opened.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
         assertThat(open(shop, "USD", 1000)).isInstanceOf(Opened.Different.class);
         assertThat(open(shop, "TWD", 700)).isInstanceOf(Opened.Different.class);
         assertThat(open(shop, "ABC", 1000)).isInstanceOf(Opened.Refused.class);

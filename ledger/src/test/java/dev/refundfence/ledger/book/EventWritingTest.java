@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Events stand and fall with the booking. */
+/** An event is committed or rolled back with its booking. */
 @Tag("service")
 class EventWritingTest {
 
@@ -23,24 +23,24 @@ class EventWritingTest {
 
     @Test
     void booking_that_is_rolled_back_leaves_no_event() {
-        shop.ask(shop.debit("pay-1", 500));
+        shop.book(shop.debit("pay-1", 500));
         Order refund = shop.refund("refund-1", "pay-1", 300);
         ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, Execution.AT_ONCE)));
         assertThat(due()).isZero();
-        shop.ask(refund);
+        shop.book(refund);
         assertThat(due()).isOne();
     }
 
     @Test
-    void refund_that_was_refused_as_wrong_in_itself_leaves_no_event() {
-        shop.ask(shop.debit("pay-1", 500));
+    void invalid_refund_leaves_no_event() {
+        shop.book(shop.debit("pay-1", 500));
         shop.refusal(new Order.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
         assertThat(due()).isZero();
     }
 
     @Test
-    void refund_that_takes_longer_is_told_when_it_has_ended_and_again_when_its_money_comes_back() {
-        shop.ask(shop.debit("pay-1", 500));
+    void pending_refund_has_an_event_when_it_ends_and_another_when_it_is_returned() {
+        shop.book(shop.debit("pay-1", 500));
         Order refund = shop.refund("refund-1", "pay-1", 300);
         ledger.book().book(refund, Execution.PENDING);
         assertThat(due()).isZero();

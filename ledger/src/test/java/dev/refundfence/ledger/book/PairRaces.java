@@ -18,44 +18,44 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each pair of operations, in both orders: the first one stands before the wallet with the locks that it has by then, the
- * second one comes, and both go on. What comes of it must be what comes of one after the other, which a twin of the same shop
- * shows. The amounts are such that most orders end differently.
+ * Races each pair of operations in both orders. The first waits for the wallet while holding its earlier locks, the second starts, then
+ * both continue. The outcome must equal that of running them in sequence on an identical shop. The amounts are chosen so that the order
+ * usually matters.
  */
 abstract class PairRaces {
 
-    /** What is raced, on one wallet and, but for the debit, on one debit "pay-1" of 600. */
+    /** The raced operations. All use one wallet, and all except DEBIT use the debit "pay-1" of 600. */
     enum Operation {
         DEBIT,
         REFUND,
         SETTLE,
         FINISH_OK,
         FINISH_FAILED,
-        BOUNCE;
+        RETURN;
 
-        /** {@code turn} keeps the keys of two of a kind apart. */
-        Object run(Shop shop, int turn) {
+        /** {@code number} gives two operations of the same kind different keys. */
+        Object run(Shop shop, int number) {
             return switch (this) {
-                case DEBIT -> shop.ledger().book().book(shop.debit("pay-2." + turn, 150));
-                case REFUND -> shop.ledger().book().book(shop.refund("refund." + turn, "pay-1", 500));
-                case SETTLE -> shop.ledger().book().book(shop.settlement("settle." + turn, "pay-1"));
+                case DEBIT -> shop.ledger().book().book(shop.debit("pay-2." + number, 150));
+                case REFUND -> shop.ledger().book().book(shop.refund("refund." + number, "pay-1", 500));
+                case SETTLE -> shop.ledger().book().book(shop.settlement("settle." + number, "pay-1"));
                 case FINISH_OK -> shop.finish("pending", Ending.OK);
                 case FINISH_FAILED -> shop.finish("pending", Ending.FAILED);
-                case BOUNCE -> shop.returnRefund("booked");
+                case RETURN -> shop.returnRefund("booked");
             };
         }
 
-        /** What must be there before. */
+        /** Books the refund that this operation needs. */
         void prepare(Shop shop) {
             switch (this) {
-                case FINISH_OK, FINISH_FAILED -> shop.askPending("pending", "pay-1", 200);
-                case BOUNCE -> shop.ask(shop.refund("booked", "pay-1", 200));
+                case FINISH_OK, FINISH_FAILED -> shop.bookPending("pending", "pay-1", 200);
+                case RETURN -> shop.book(shop.refund("booked", "pay-1", 200));
                 case DEBIT, REFUND, SETTLE -> {}
             }
         }
     }
 
-    /** What came of it: both answers, and how everything stands. Two shops with the same story have equal ones. */
+    /** Both results and the final state. Equal for two shops with the same history. */
     record Outcome(Object first, Object second, long balance, List<Optional<Answer>> entries) {}
 
     static Stream<Arguments> pairs() {
@@ -86,17 +86,17 @@ abstract class PairRaces {
         Shop shop = prepared(first, second);
         sessions.holdWallet(shop);
         CompletableFuture<Object> one = inBackground(() -> first.run(shop, 1));
-        // Only the wallet is held, so whoever is seen there waits, and has the locks before it.
+        // Only the wallet is held, so a session seen there is waiting and already has its earlier locks.
         sessions.awaitSessionsIn("from `wallets`", 1);
         CompletableFuture<Object> other = inBackground(() -> second.run(shop, 2));
         sessions.awaitSessionsIn("for update", 2);
         sessions.rollBack();
         Outcome raced = outcome(shop, result(one), result(other));
         assertThat(inOrder(first, second, raced)).contains(raced);
-        shop.assertRight();
+        shop.assertConsistent();
     }
 
-    /** Both want the debit: then the first one has it. A debit of its own meets the other at the wallet only, in either order. */
+    /** If both lock the debit, the first wins. A new debit competes only for the wallet, so either order is valid. */
     private List<Outcome> inOrder(Operation first, Operation second, Outcome raced) {
         Shop twin = prepared(first, second);
         Object one = first.run(twin, 1);
@@ -110,13 +110,13 @@ abstract class PairRaces {
         return List.of(asCame, outcome(other, first.run(other, 1), earlier));
     }
 
-    /** A wallet that holds 250: one debit of 150 fits, and so does one bounce of 200, not both. */
+    /** A wallet that holds 250: one debit of 150 fits, and so does one return of 200, not both. */
     private Shop prepared(Operation first, Operation second) {
         Shop shop = Shop.with(ledger, 1000);
-        shop.ask(shop.debit("pay-1", 600));
-        // For two that need the same, the second preparation hears the first one's answer.
+        shop.book(shop.debit("pay-1", 600));
+        // If both need the same refund, the second preparation is a replay.
         Stream.of(first, second).forEach(operation -> operation.prepare(shop));
-        shop.ask(shop.debit("rest", shop.balance() - 250));
+        shop.book(shop.debit("rest", shop.balance() - 250));
         return shop;
     }
 

@@ -37,7 +37,7 @@ class RulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1_000_000_000_000_001L, Long.MAX_VALUE})
-    void amount_out_of_range_is_wrong_in_itself(long amount) {
+    void amount_out_of_range_is_invalid(long amount) {
         assertThat(reason(debit(new Movement("w", amount, "TWD")))).contains(Reason.AMOUNT_INVALID);
     }
 
@@ -49,18 +49,18 @@ class RulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "twd", "TW", "TWDX", "ABC", "XXX", "XAU"})
-    void currency_without_a_minor_unit_is_wrong_in_itself(String currency) {
+    void currency_without_a_minor_unit_is_invalid(String currency) {
         assertThat(reason(debit(new Movement("w", 1, currency)))).contains(Reason.CURRENCY_INVALID);
     }
 
     @Test
-    void refund_that_names_its_own_key_is_wrong_in_itself() {
+    void refund_that_references_its_own_key_is_invalid() {
         assertThat(reason(new Order.Refund(KEY, KEY.txId(), new Movement("w", 1, "TWD"))))
                 .contains(Reason.REF_TX_INVALID);
     }
 
     @Test
-    void hash_is_the_same_for_the_same_meaning_under_any_key() {
+    void hash_does_not_depend_on_the_key() {
         Movement movement = new Movement("w", 1, "TWD");
         assertThat(new Order.Debit(KEY, movement).hash())
                 .isEqualTo(new Order.Debit(KEY.other("pay-2"), movement).hash())
@@ -68,7 +68,7 @@ class RulesTest {
     }
 
     @Test
-    void hash_tells_parts_apart_that_read_alike_when_joined() {
+    void hash_distinguishes_fields_with_the_same_concatenation() {
         assertThat(debit(new Movement("w1", 12, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w", 112, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());
@@ -91,6 +91,6 @@ class RulesTest {
     }
 
     private static Optional<Reason> reason(Order order) {
-        return Rules.wrongInItself(order).map(Refusal::reason);
+        return Rules.validate(order).map(Refusal::reason);
     }
 }

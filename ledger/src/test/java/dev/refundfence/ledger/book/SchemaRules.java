@@ -9,7 +9,7 @@ import java.sql.Statement;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the tables of states imply, no hand at the database can break either. On whichever database a subclass names. */
+/** The CHECK constraints enforce the state tables even against manual SQL. Subclasses choose the database. */
 abstract class SchemaRules {
 
     private final TestLedger ledger;
@@ -19,16 +19,16 @@ abstract class SchemaRules {
     }
 
     /** One of each: "open", "settled" by "settle", "refunded" by "booked" and "pending", "poor", and "gone" that "early" cancelled. */
-    private Shop business() {
+    private Shop shopWithSampleEntries() {
         Shop shop = Shop.with(ledger, 1000);
-        shop.ask(shop.debit("open", 100));
-        shop.ask(shop.debit("settled", 100));
-        shop.ask(shop.settlement("settle", "settled"));
-        shop.ask(shop.debit("refunded", 100));
-        shop.ask(shop.refund("booked", "refunded", 60));
-        shop.askPending("pending", "refunded", 40);
-        shop.ask(shop.debit("poor", 5000));
-        shop.ask(shop.refund("early", "gone", 10));
+        shop.book(shop.debit("open", 100));
+        shop.book(shop.debit("settled", 100));
+        shop.book(shop.settlement("settle", "settled"));
+        shop.book(shop.debit("refunded", 100));
+        shop.book(shop.refund("booked", "refunded", 60));
+        shop.bookPending("pending", "refunded", 40);
+        shop.book(shop.debit("poor", 5000));
+        shop.book(shop.refund("early", "gone", 10));
         return shop;
     }
 
@@ -62,7 +62,7 @@ abstract class SchemaRules {
             })
     void row_that_the_tables_of_states_do_not_allow_is_refused(String change, String txId, String constraint)
             throws SQLException {
-        Shop shop = business();
+        Shop shop = shopWithSampleEntries();
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
             String sql = "UPDATE wallet_tx SET " + change + " WHERE scope = '" + shop.scope() + "' AND tx_id = '" + txId

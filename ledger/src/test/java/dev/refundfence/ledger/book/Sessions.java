@@ -17,12 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Steps sessions against each other: the test holds locks in a session of its own, sees in the server's list of sessions
- * that the book's sessions have come to wait, and lets go. Nothing rests on how long anything takes.
+ * Steps concurrent sessions without relying on timing: the test holds locks, waits until the process list shows the book's sessions
+ * blocked, and releases them.
  */
 public final class Sessions implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Connection holder;
     private final Connection observer;
@@ -47,7 +47,7 @@ public final class Sessions implements AutoCloseable {
         hold("SELECT * FROM wallet_tx WHERE scope = '" + shop.scope() + "' AND tx_id = '" + txId + "' FOR UPDATE");
     }
 
-    /** Is as far as a request that has taken its key and is at work. */
+    /** Acts as a request that has inserted its key and not yet committed. */
     void holdKey(String scope, String txId) throws SQLException {
         hold("INSERT INTO wallet_tx (scope, tx_id, op, account_id, amount_minor, currency, request_hash, status)"
                 + " VALUES ('" + scope + "', '" + txId + "', 'DEBIT', 'wallet', 300, 'TWD', 'x', 'PENDING')");
@@ -66,23 +66,23 @@ public final class Sessions implements AutoCloseable {
     }
 
     static <T> T result(CompletableFuture<T> work) throws Exception {
-        return work.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return work.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     static Answer answer(CompletableFuture<Booked> booked) throws Exception {
         return Shop.answer(result(booked));
     }
 
-    /** Returns once so many other sessions of this schema are in a statement that contains the words; they wait there. */
-    public List<Long> awaitSessionsIn(String words, int count) throws SQLException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        List<Long> seen = sessionsIn(words);
+    /** Waits until exactly {@code count} sessions of this schema are running a statement that contains {@code fragment}. */
+    public List<Long> awaitSessionsIn(String fragment, int count) throws SQLException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        List<Long> seen = sessionsIn(fragment);
         while (seen.size() != count) {
             assertThat(System.nanoTime())
-                    .as("sessions in \"" + words + "\": " + seen)
+                    .as("sessions in \"" + fragment + "\": " + seen)
                     .isLessThan(deadline);
             LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            seen = sessionsIn(words);
+            seen = sessionsIn(fragment);
         }
         return seen;
     }
@@ -94,14 +94,14 @@ public final class Sessions implements AutoCloseable {
         }
     }
 
-    private List<Long> sessionsIn(String words) throws SQLException {
+    private List<Long> sessionsIn(String fragment) throws SQLException {
         List<Long> sessions = new ArrayList<>();
         String database = observer.getCatalog();
         try (Statement statement = observer.createStatement();
                 ResultSet rows = statement.executeQuery("SHOW FULL PROCESSLIST")) {
             while (rows.next()) {
                 String running = rows.getString("Info");
-                if (running != null && database.equals(rows.getString("db")) && running.contains(words)) {
+                if (running != null && database.equals(rows.getString("db")) && running.contains(fragment)) {
                     sessions.add(rows.getLong("Id"));
                 }
             }

@@ -11,12 +11,12 @@ import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets.Opened;
 import dev.refundfence.ledger.book.Wallets.Opening;
 
-/** One caller of a ledger, with words that keep the tests short. Everything is in TWD unless it says otherwise. */
+/** One client of a ledger, with shortcuts for tests. The currency is TWD unless stated. */
 record Shop(TestLedger ledger, String scope) {
 
     static final String WALLET = "wallet";
 
-    /** A caller that is new, with a wallet that holds this much. */
+    /** A new client with one wallet of this balance. */
     static Shop with(TestLedger ledger, long balanceMinor) {
         Shop shop = new Shop(ledger, TestLedger.freshScope());
         shop.open(WALLET, "TWD", balanceMinor);
@@ -44,8 +44,8 @@ record Shop(TestLedger ledger, String scope) {
         return new Order.Settlement(key(txId), refTx);
     }
 
-    /** Asks for a refund that ends later. */
-    Answer askPending(String txId, String refTx, long amount) {
+    /** Books a pending refund. */
+    Answer bookPending(String txId, String refTx, long amount) {
         return answer(ledger.book().book(refund(txId, refTx, amount), Execution.PENDING));
     }
 
@@ -61,7 +61,7 @@ record Shop(TestLedger ledger, String scope) {
         return ledger.book().find(key(txId)).orElseThrow();
     }
 
-    Answer ask(Order order) {
+    Answer book(Order order) {
         return answer(ledger.book().book(order));
     }
 
@@ -71,7 +71,7 @@ record Shop(TestLedger ledger, String scope) {
     }
 
     Status status(Order order) {
-        return ask(order).status();
+        return book(order).status();
     }
 
     Reason refusal(Order order) {
@@ -80,8 +80,8 @@ record Shop(TestLedger ledger, String scope) {
         return ((Booked.Refused) booked).refusal().reason();
     }
 
-    /** Refuses books that do not add up. */
-    void assertRight() {
+    /** Asserts that the audit finds no difference in this scope. */
+    void assertConsistent() {
         assertThat(ledger.audit().differences())
                 .noneMatch(found -> found.identity().startsWith(scope + "/"));
     }

@@ -46,21 +46,21 @@ class StateTableTest {
     }
 
     @Test
-    void what_is_not_there_is_neither_ended_nor_bounced() {
-        assertThatThrownBy(() -> StateTable.ENTRIES.require(null, Cause.BOUNCE, Status.RETURNED))
-                .hasMessage("no transition of an entry from nothing by BOUNCE to RETURNED");
+    void missing_entry_cannot_be_returned() {
+        assertThatThrownBy(() -> StateTable.ENTRIES.require(null, Cause.RETURN, Status.RETURNED))
+                .hasMessage("no transition of an entry from nothing by RETURN to RETURNED");
     }
 
     @Test
-    void row_that_stands_twice_is_refused() {
+    void duplicate_row_is_refused() {
         Row<DebitState> row = new Row<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
         assertThatThrownBy(() -> new StateTable<>("a debit", List.of(row, row)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("stands twice");
+                .hasMessageContaining("is listed twice");
     }
 
     @Test
-    void nobody_can_add_a_row() {
+    void rows_are_immutable() {
         Row<DebitState> row = new Row<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
         assertThatThrownBy(() -> StateTable.DEBITS.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
@@ -71,7 +71,7 @@ class StateTableTest {
         assertThat(StateTable.ENTRIES.rows()).extracting(Row::cause).containsAll(EnumSet.allOf(Cause.class));
     }
 
-    /** A refusal is for ever; so is a settlement. */
+    /** Refusals and settlements are final. */
     @Test
     void only_pending_and_booked_refunds_change_again_and_nothing_leads_out_of_settled() {
         assertThat(left(StateTable.ENTRIES)).containsExactlyInAnyOrder(Status.PENDING, Status.OK);
@@ -83,8 +83,9 @@ class StateTableTest {
     }
 
     @Test
-    void turn_of_a_refund_is_the_row_of_its_cause() {
-        assertThat(Stream.of(Transition.values()).map(turn -> new Row<>(turn.from(), turn.cause(), turn.to())))
+    void every_refund_transition_has_a_row() {
+        assertThat(Stream.of(Transition.values())
+                        .map(transition -> new Row<>(transition.from(), transition.cause(), transition.to())))
                 .isSubsetOf(StateTable.ENTRIES.rows());
     }
 }

@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 /** The part of {@code docs/ledger.md} that is generated: the pictures and the tables of {@link StateTable}. */
 final class StatesPage {
 
-    static final String REWRITE = "./refunds test StatesPageTest" + " -Drefunds.rewrite-docs=true";
+    static final String REWRITE = "./refunds test StatesPageTest -Drefunds.rewrite-docs=true";
 
     private static final String BEGIN = "<!-- generated from StateTable: begin -->\n";
     private static final String END = "<!-- generated from StateTable: end -->\n";
 
     private StatesPage() {}
 
-    /** The page with its generated part as the tables are now. */
+    /** The page with its generated part rebuilt from the tables. */
     static String renewed(String page) {
         int begin = page.indexOf(BEGIN) + BEGIN.length();
         return page.substring(0, begin) + text() + page.substring(page.indexOf(END));
@@ -24,10 +24,10 @@ final class StatesPage {
     private static String text() {
         return """
 
-                Every change of the status of an entry:
+                The status transitions of an entry:
 
                 %s
-                Every change of what can still be done with a debit that took its money:
+                The state transitions of a booked debit:
 
                 %s
                 """.formatted(table(StateTable.ENTRIES), table(StateTable.DEBITS));
@@ -50,7 +50,7 @@ final class StatesPage {
                                         + word(row)),
                         lines(
                                 table,
-                                row -> "| " + (row.from() == null ? "(not there)" : "`" + row.from() + "`") + " | `"
+                                row -> "| " + (row.from() == null ? "(new)" : "`" + row.from() + "`") + " | `"
                                         + word(row) + "` | `" + row.to() + "` |"));
     }
 

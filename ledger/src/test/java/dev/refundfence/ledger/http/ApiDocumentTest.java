@@ -2,8 +2,8 @@ package dev.refundfence.ledger.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.http.CallProblem;
 import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller.Reply;
 import dev.refundfence.services.DatabaseServer;
@@ -23,9 +23,9 @@ import tools.jackson.databind.JsonNode;
 class ApiDocumentTest {
 
     private final TestLedger ledger = TestLedger.shared();
-    private final JsonNode document = look(ledger, "/v3/api-docs").body();
+    private final JsonNode document = get(ledger, "/v3/api-docs").body();
 
-    private static Reply look(TestLedger ledger, String path) {
+    private static Reply get(TestLedger ledger, String path) {
         return Caller.send(HttpRequest.newBuilder(ledger.at(path)));
     }
 
@@ -54,7 +54,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void every_call_tells_what_it_is_for_and_its_signature_and_an_example_of_its_answer() {
+    void every_endpoint_has_a_summary_signature_headers_and_an_example_response() {
         assertThat(operations()).allSatisfy(operation -> {
             assertThat(operation.path("summary").asString()).isNotBlank();
             assertThat(operation.path("parameters").findValuesAsString("name"))
@@ -68,13 +68,13 @@ class ApiDocumentTest {
 
     @Test
     void every_error_code_appears_with_an_example() {
-        List<String> told = operations()
+        List<String> documented = operations()
                 .flatMap(operation -> operation.findValues("examples").stream())
                 .flatMap(examples -> examples.propertyNames().stream())
                 .distinct()
                 .toList();
-        assertThat(told)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(CallProblem.values(), LedgerProblem.values())
+        assertThat(documented)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(RequestProblem.values(), LedgerProblem.values())
                         .<ProblemCode>flatMap(Arrays::stream)
                         .map(ProblemCode::word)
                         .toList());
@@ -119,9 +119,9 @@ class ApiDocumentTest {
 
     @Test
     void page_that_shows_the_document_is_there_in_dev_only() {
-        assertThat(look(ledger, "/swagger-ui/index.html").code()).isEqualTo("not_found");
+        assertThat(get(ledger, "/swagger-ui/index.html").code()).isEqualTo("not_found");
         try (TestLedger dev = TestLedger.start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=dev")) {
-            assertThat(look(dev, "/swagger-ui/index.html").status()).isEqualTo(200);
+            assertThat(get(dev, "/swagger-ui/index.html").status()).isEqualTo(200);
         }
     }
 }

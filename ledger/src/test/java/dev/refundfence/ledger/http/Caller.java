@@ -15,7 +15,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client of a ledger over HTTP, of a scope of its own. */
+/** An HTTP client of a ledger, with its own scope. */
 public record Caller(Addressed ledger, String scope) {
 
     // HTTP/1.1 and no retries by the client: each call is one request that the ledger sees.
@@ -23,7 +23,7 @@ public record Caller(Addressed ledger, String scope) {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** What came back. */
+    /** A response. */
     public record Reply(int status, String type, HttpResponse<String> raw, JsonNode body) {
 
         public String text(String field) {
@@ -94,7 +94,7 @@ public record Caller(Addressed ledger, String scope) {
         return send(signed("GET", path, null, ""));
     }
 
-    /** A request of this caller that the test may spoil. {@code key}: null for none; {@code body}: empty for none. */
+    /** A signed request that the test may still modify. {@code key} is null for none; {@code body} is empty for none. */
     public HttpRequest.Builder signed(String method, String path, String key, String body) {
         return signed(method, path, key, body.getBytes(StandardCharsets.UTF_8));
     }

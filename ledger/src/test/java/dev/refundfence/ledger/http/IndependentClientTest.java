@@ -18,19 +18,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client in another language, with a library of other people, that knows only what docs/signed-requests.md says. */
+/** A Python client with a third-party signing library, written only from docs/signed-requests.md. */
 @Tag("service")
 @Tag("long")
 @Tag("ledger")
 class IndependentClientTest {
 
-    private static List<String> heard = List.of();
+    private static List<String> output = List.of();
 
     @BeforeAll
     static void call() throws Exception {
         Optional<Path> python = PythonPackages.python("ledger-client", Files.readAllLines(file("requirements.txt")));
         if (python.isPresent()) {
-            heard = callWith(python.get());
+            output = callWith(python.get());
         }
     }
 
@@ -58,9 +58,9 @@ class IndependentClientTest {
         "nothing_was_booked_by_those,      404 not_found"
     })
     void call_is_answered_as_written(String call, String answer) {
-        // Here and not once for all: a class that is skipped as a whole is not even counted.
-        assumeTrue(!heard.isEmpty(), "there is no python3 on the PATH: the client in another language was not tried");
-        assertThat(heard).contains(call + " " + answer);
+        // Per test, because a class that is skipped as a whole is not counted.
+        assumeTrue(!output.isEmpty(), "there is no python3 on the PATH: the client in another language was not tried");
+        assertThat(output).contains(call + " " + answer);
     }
 
     private static List<String> run(ProcessBuilder client) throws IOException, InterruptedException {

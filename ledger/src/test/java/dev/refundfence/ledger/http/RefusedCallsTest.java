@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls that are wrong in themselves: which code they get, in which order, and that nothing of them is stored. */
+/** Invalid requests: their codes, the order of the checks, and that nothing is stored. */
 @Tag("service")
 class RefusedCallsTest {
 
@@ -60,7 +60,7 @@ class RefusedCallsTest {
                 "{\"account_id\":\"w\",\"amount_minor\":300,\"amount_minor\":300,\"currency\":\"TWD\"} | once",
                 "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"} {} | nothing after it"
             })
-    void body_is_taken_at_its_word(String body, String said) {
+    void body_is_parsed_strictly(String body, String said) {
         Reply reply = caller.post(DEBITS, "pay-1", body);
         assertThat(reply.status()).isEqualTo(400);
         assertThat(reply.code()).isEqualTo("body_invalid");

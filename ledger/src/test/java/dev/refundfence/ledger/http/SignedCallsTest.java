@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The two layers before the books: who calls, and whether this very call was made before. */
+/** The two checks before booking: authentication and replay protection. */
 @Tag("service")
 class SignedCallsTest {
 
@@ -38,7 +38,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void request_without_a_signature_is_told_to_sign() {
+    void request_without_a_signature_is_refused() {
         refused(HttpRequest.newBuilder(ledger.at("/ledger/v1/wallets/w")), "signature_missing");
         assertThat(balance()).isEqualTo(1000);
     }
@@ -87,7 +87,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void nonce_of_a_request_that_was_wrong_in_itself_is_used_up_too() {
+    void nonce_of_an_invalid_request_is_used_up_too() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(Caller.send(wrong).code()).isEqualTo("body_invalid");
         refused(wrong, "replayed_request");

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A database server that is killed, and started again over what it left, on the same port and with the same users. */
+/** A database server that can be killed and restarted on the same data, port and users. */
 final class KilledDatabase implements AutoCloseable {
 
     private final Path folder;
@@ -44,7 +44,7 @@ final class KilledDatabase implements AutoCloseable {
         start(port);
     }
 
-    /** Of the server that was started here; one in a container or on another machine is not ours to kill. */
+    /** Only a server that this test started can be killed; otherwise the test is skipped. */
     private long pid() throws IOException {
         for (Path file : List.of(folder.resolve("mysql/server.pid"), folder.resolve("mariadb/server.pid"))) {
             if (Files.exists(file)) {

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kill -9 under load, of real processes: what was answered stands, what was not is booked once when it is asked again. */
+/** kill -9 of real processes under load: every answered request stays booked, and every other is booked once when retried. */
 @Tag("service")
 @Tag("long")
 @Tag("ledger")
 class KilledTest {
 
     private static final int CALLERS = 16;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     // One for each kill: every round uses the same keys for other orders.
     private static final String[] CLIENTS = IntStream.range(0, Integer.getInteger("load.kills", 20))
             .mapToObj(round -> "shop-" + round)
@@ -79,40 +79,40 @@ class KilledTest {
     private static void survives(String client, int keys, Kill kill) throws Exception {
         Caller caller = new Caller(program, client);
         awaitAnswer(caller);
-        Mixed day = Mixed.of(5, keys);
-        day.wallets().forEach(wallet -> caller.open(wallet, Mixed.OPENING));
-        Load load = Load.untilBroken(caller, day.asks());
-        CompletableFuture<Heard> running =
+        Workload workload = Workload.of(5, keys);
+        workload.wallets().forEach(wallet -> caller.open(wallet, Workload.OPENING));
+        Load load = Load.untilBroken(caller, workload.requests());
+        CompletableFuture<Responses> running =
                 CompletableFuture.supplyAsync(() -> load.run(CALLERS), Thread::startVirtualThread);
         load.awaitHalf();
         kill.now();
-        Heard before = running.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        Responses before = running.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThat(before.unanswered()).as("requests in flight at the kill").isNotEmpty();
         assertThat(program.verify()).isEqualTo("differences: 0, exit 0");
 
         awaitAnswer(caller);
-        Heard after = Load.of(caller, day.asks()).run(CALLERS);
+        Responses after = Load.of(caller, workload.requests()).run(CALLERS);
 
-        tell(before, after);
-        assertThat(before.answered()).allSatisfy(ask -> assertSaysTheSame(before, after, ask));
+        printSummary(before, after);
+        assertThat(before.answered()).allSatisfy(request -> assertReplayed(before, after, request));
         after.assertSameAnswers();
-        assertThat(day.wallets())
+        assertThat(workload.wallets())
                 .allSatisfy(wallet -> assertThat(caller.balance(wallet))
                         .as(wallet)
-                        .isEqualTo(Mixed.OPENING + after.moved().getOrDefault(wallet, 0L)));
+                        .isEqualTo(Workload.OPENING + after.moved().getOrDefault(wallet, 0L)));
         assertThat(program.verify()).isEqualTo("differences: 0, exit 0");
     }
 
-    private static void assertSaysTheSame(Heard before, Heard after, Ask ask) {
-        assertThat(after.executions(ask)).as("executed again: " + ask).isZero();
-        assertThat(Heard.says(after.of(ask).getFirst()))
-                .isEqualTo(Heard.says(before.of(ask).getFirst()));
+    private static void assertReplayed(Responses before, Responses after, Request request) {
+        assertThat(after.executions(request)).as("executed again: " + request).isZero();
+        assertThat(Responses.normalized(after.of(request).getFirst()))
+                .isEqualTo(Responses.normalized(before.of(request).getFirst()));
     }
 
-    private static void tell(Heard before, Heard after) {
-        Set<Ask> unanswered = before.unanswered();
+    private static void printSummary(Responses before, Responses after) {
+        Set<Request> unanswered = before.unanswered();
         long booked = unanswered.stream()
-                .filter(ask -> after.answered().contains(ask) && after.executions(ask) == 0)
+                .filter(request -> after.answered().contains(request) && after.executions(request) == 0)
                 .count();
         System.out.println("before the kill " + before);
         System.out.println("unanswered " + unanswered.size() + ", of these booked all the same " + booked);
@@ -120,7 +120,7 @@ class KilledTest {
     }
 
     private static void awaitAnswer(Caller caller) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!answers(caller)) {
             assertThat(System.nanoTime()).as("the ledger answers again").isLessThan(deadline);
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The ledger's own program as a process, of the classes under test, always on the same port. */
+/** Runs the ledger as a separate process from the classes under test, always on the same port. */
 final class LedgerProgram implements Addressed {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final SchemaAccess schema;
     private final Path folder;
@@ -41,7 +41,7 @@ final class LedgerProgram implements Addressed {
     /** Its exit status and what it printed last. */
     String verify() throws IOException {
         Child verify = start("verify", List.of("verify"));
-        int status = verify.await(PATIENCE);
+        int status = verify.await(TIMEOUT);
         return Files.readAllLines(log("verify")).getLast() + ", exit " + status;
     }
 

@@ -16,61 +16,61 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Many requests of one client, a bounded number of them at once, in the order given. Every reply that is not foreseen fails. */
+/** Sends many requests of one client in the given order, with bounded concurrency. Any unexpected response fails the test. */
 final class Load {
 
-    // Nothing was booked, or the other request will say: the same request is sent again at once.
-    private static final Set<String> AGAIN = Set.of("request_in_progress", "busy");
+    // These requests are retried at once.
+    private static final Set<String> RETRY = Set.of("request_in_progress", "busy");
     // It is not known whether anything was booked.
     private static final Set<String> UNKNOWN = Set.of("database_unavailable", "internal_error");
-    // Nothing is stored, so the key may hear something else later.
+    // Not stored, so the same key may get another result later.
     private static final String DEBIT_NOT_THERE = "ref_tx_unknown";
 
     private final Caller caller;
-    private final Queue<Ask> waiting;
+    private final Queue<Request> waiting;
     private final boolean endsWhenBroken;
-    private final Heard heard = new Heard();
+    private final Responses responses = new Responses();
     private final CountDownLatch halfAnswered;
     private volatile boolean broken;
 
-    private Load(Caller caller, List<Ask> asks, boolean endsWhenBroken) {
+    private Load(Caller caller, List<Request> requests, boolean endsWhenBroken) {
         this.caller = caller;
-        this.waiting = new ConcurrentLinkedQueue<>(asks);
+        this.waiting = new ConcurrentLinkedQueue<>(requests);
         this.endsWhenBroken = endsWhenBroken;
-        this.halfAnswered = new CountDownLatch(asks.size() / 2);
+        this.halfAnswered = new CountDownLatch(requests.size() / 2);
     }
 
     /** Every request has to be answered; a connection that breaks fails. */
-    static Load of(Caller caller, List<Ask> asks) {
-        return new Load(caller, asks, false);
+    static Load of(Caller caller, List<Request> requests) {
+        return new Load(caller, requests, false);
     }
 
-    /** Ends when the ledger or its database does: what is in flight goes without an answer, and nothing more is sent. */
-    static Load untilBroken(Caller caller, List<Ask> asks) {
-        return new Load(caller, asks, true);
+    /** Stops when the ledger or its database fails; requests in flight stay unanswered. */
+    static Load untilBroken(Caller caller, List<Request> requests) {
+        return new Load(caller, requests, true);
     }
 
-    /** So that something can be done in the middle. */
+    /** Waits until half of the requests are answered. */
     void awaitHalf() throws InterruptedException {
         if (!halfAnswered.await(2, TimeUnit.MINUTES)) {
-            throw new AssertionError("half of the requests were not answered: " + heard);
+            throw new AssertionError("half of the requests were not answered: " + responses);
         }
     }
 
-    Heard run(int atOnce) {
+    Responses run(int atOnce) {
         CyclicBarrier start = new CyclicBarrier(atOnce);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> callers = new ArrayList<>();
             for (int i = 0; i < atOnce; i++) {
                 callers.add(threads.submit(() -> {
                     start.await();
-                    askAll();
+                    sendAll();
                     return null;
                 }));
             }
             callers.forEach(Load::await);
         }
-        return heard;
+        return responses;
     }
 
     private static void await(Future<?> caller) {
@@ -81,55 +81,55 @@ final class Load {
         }
     }
 
-    private void askAll() {
-        for (Ask ask = waiting.poll(); ask != null && !broken; ask = waiting.poll()) {
-            askUntilAnswered(ask);
+    private void sendAll() {
+        for (Request request = waiting.poll(); request != null && !broken; request = waiting.poll()) {
+            sendUntilAnswered(request);
         }
     }
 
-    private void askUntilAnswered(Ask ask) {
-        while (!isOver(ask)) {
+    private void sendUntilAnswered(Request request) {
+        while (!isOver(request)) {
             Thread.onSpinWait();
         }
     }
 
-    private boolean isOver(Ask ask) {
+    private boolean isOver(Request request) {
         try {
-            return isOver(ask, ask.by(caller));
+            return isOver(request, request.by(caller));
         } catch (UncheckedIOException cut) {
             if (!endsWhenBroken) {
                 throw cut;
             }
-            return breaks(ask, "no reply");
+            return breaks(request, "no reply");
         }
     }
 
-    private boolean isOver(Ask ask, Reply reply) {
+    private boolean isOver(Request request, Reply reply) {
         if (reply.status() == 200) {
-            heard.answer(ask, reply);
+            responses.answer(request, reply);
             halfAnswered.countDown();
             return true;
         }
         if (endsWhenBroken && UNKNOWN.contains(reply.code())) {
-            return breaks(ask, reply.code());
+            return breaks(request, reply.code());
         }
-        boolean again = AGAIN.contains(reply.code());
+        boolean again = RETRY.contains(reply.code());
         if (!again && !reply.code().equals(DEBIT_NOT_THERE)) {
-            throw new AssertionError(
-                    ask + " was answered " + reply.status() + " " + reply.raw().body());
+            throw new AssertionError(request + " was answered " + reply.status() + " "
+                    + reply.raw().body());
         }
-        heard.code(reply.code());
+        responses.code(reply.code());
         return !again;
     }
 
-    private boolean breaks(Ask ask, String code) {
+    private boolean breaks(Request request, String code) {
         broken = true;
-        // Nobody shall wait for a half that does not come any more.
+        // Releases awaitHalf, which would otherwise wait in vain.
         while (halfAnswered.getCount() > 0) {
             halfAnswered.countDown();
         }
-        heard.noAnswer(ask);
-        heard.code(code);
+        responses.noAnswer(request);
+        responses.code(code);
         return true;
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many callers at once, of a ledger of its own as it is run for real: its books have to add up at every moment in between. */
+/** Concurrent requests against a ledger with production settings; the books must add up at every moment. */
 @Tag("service")
 class ManyCallersTest {
 
@@ -53,7 +53,7 @@ class ManyCallersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    void mixed_business_adds_up_at_every_moment_and_is_what_the_callers_were_told(int wallets) {
+    void mixed_workload_adds_up_at_every_moment_and_matches_the_responses(int wallets) {
         mixed(wallets, 120);
     }
 
@@ -66,7 +66,7 @@ class ManyCallersTest {
     }
 
     @Test
-    void caller_who_gets_no_connection_hears_busy_and_nothing_is_booked() throws SQLException {
+    void request_without_a_free_connection_gets_busy_and_books_nothing() throws SQLException {
         Caller caller = Caller.withWallet(ledger, 100);
         DataSource pool = ledger.beans(DataSource.class).iterator().next();
         List<Connection> held = new ArrayList<>();
@@ -85,53 +85,53 @@ class ManyCallersTest {
 
     private static void payTwice(int payments) {
         Caller caller = Caller.withWallet(ledger, 10L * payments);
-        List<Ask> batch = IntStream.range(0, payments)
-                .mapToObj(i -> Ask.debit("pay-" + i, "w", 1 + i % 7))
+        List<Request> batch = IntStream.range(0, payments)
+                .mapToObj(i -> Request.debit("pay-" + i, "w", 1 + i % 7))
                 .toList();
-        List<Ask> twice = new ArrayList<>(batch);
+        List<Request> twice = new ArrayList<>(batch);
         twice.addAll(batch);
 
-        Heard heard = Load.of(caller, twice).run(CALLERS);
+        Responses responses = Load.of(caller, twice).run(CALLERS);
 
-        System.out.println(heard);
-        heard.assertExecutedOnce();
+        System.out.println(responses);
+        responses.assertExecutedOnce();
         long paid = IntStream.range(0, payments).mapToLong(i -> 1 + i % 7).sum();
-        assertThat(heard.moved()).containsEntry("w", -paid);
+        assertThat(responses.moved()).containsEntry("w", -paid);
         assertThat(caller.balance("w")).isEqualTo(10L * payments - paid);
         assertThat(ledger.audit().differences()).isEmpty();
     }
 
     private static void mixed(int wallets, int keys) {
-        Mixed day = Mixed.of(wallets, keys);
+        Workload workload = Workload.of(wallets, keys);
         Caller caller = Caller.fresh(ledger);
-        day.wallets().forEach(wallet -> caller.open(wallet, Mixed.OPENING));
+        workload.wallets().forEach(wallet -> caller.open(wallet, Workload.OPENING));
         AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Integer> looks =
-                CompletableFuture.supplyAsync(() -> lookAgainAndAgain(done), Thread::startVirtualThread);
+        CompletableFuture<Integer> audits =
+                CompletableFuture.supplyAsync(() -> auditUntil(done), Thread::startVirtualThread);
 
-        Heard heard;
+        Responses responses;
         try {
-            heard = Load.of(caller, day.asks()).run(CALLERS);
+            responses = Load.of(caller, workload.requests()).run(CALLERS);
         } finally {
             done.set(true);
         }
 
-        System.out.println(heard + ", looks at the books meanwhile: " + looks.join());
-        heard.assertExecutedOnce();
-        assertThat(day.wallets())
+        System.out.println(responses + ", looks at the books meanwhile: " + audits.join());
+        responses.assertExecutedOnce();
+        assertThat(workload.wallets())
                 .allSatisfy(wallet -> assertThat(caller.balance(wallet))
                         .as(wallet)
-                        .isEqualTo(Mixed.OPENING + heard.moved().getOrDefault(wallet, 0L))
+                        .isEqualTo(Workload.OPENING + responses.moved().getOrDefault(wallet, 0L))
                         .isNotNegative());
         assertThat(ledger.audit().differences()).isEmpty();
     }
 
-    private static int lookAgainAndAgain(AtomicBoolean done) {
-        int looks = 0;
+    private static int auditUntil(AtomicBoolean done) {
+        int audits = 0;
         do {
             assertThat(ledger.audit().differences()).isEmpty();
-            looks++;
+            audits++;
         } while (!done.get());
-        return looks;
+        return audits;
     }
 }

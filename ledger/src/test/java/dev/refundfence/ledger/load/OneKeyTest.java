@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Everybody at one row at the same moment: the test holds it until all of them have come to it. */
+/** Many requests for one row at once: the test locks the row until all of them wait for it. */
 @Tag("service")
 class OneKeyTest {
 
@@ -28,7 +28,7 @@ class OneKeyTest {
 
     private static TestLedger ledger;
 
-    /** With a connection for each caller, so that all of them come as far as the row. */
+    /** One connection per request, so that all of them reach the row. */
     @BeforeAll
     static void start() {
         ledger = TestLedger.start(
@@ -55,32 +55,33 @@ class OneKeyTest {
 
     @Test
     void fifty_requests_with_one_key_are_one_execution_and_forty_nine_replays() throws Exception {
-        Ask ask = Ask.debit("pay-1", "w", 300);
+        Request request = Request.debit("pay-1", "w", 300);
         sessions.hold("SELECT * FROM wallets WHERE scope = '" + caller.scope() + "' FOR UPDATE");
-        CompletableFuture<Heard> running = inBackground(Collections.nCopies(CALLERS, ask));
+        CompletableFuture<Responses> running = inBackground(Collections.nCopies(CALLERS, request));
         sessions.awaitSessionsIn("insert into `wallet_tx`", CALLERS - 1);
         sessions.rollBack();
 
-        Heard heard = running.get(1, TimeUnit.MINUTES);
+        Responses responses = running.get(1, TimeUnit.MINUTES);
 
-        System.out.println(heard);
-        heard.assertExecutedOnce();
-        assertThat(heard.count()).isEqualTo(CALLERS);
+        System.out.println(responses);
+        responses.assertExecutedOnce();
+        assertThat(responses.count()).isEqualTo(CALLERS);
         assertThat(caller.balance("w")).isEqualTo(700);
     }
 
-    /** Whoever holds the key gives it up, and all who wait for it want it: InnoDB ends all of them but one, again and again. */
+    /** Each holder of the key rolls back while all others wait for it, so InnoDB repeatedly aborts all but one. */
     @Test
-    void fifty_requests_with_one_key_that_nobody_may_book_are_refused_and_leave_the_key_free() throws Exception {
-        Ask ask = Ask.settlement("settle-1", "pay-1");
+    void fifty_invalid_requests_with_one_key_are_refused_and_leave_the_key_free() throws Exception {
+        Request request = Request.settlement("settle-1", "pay-1");
 
-        Heard heard = inBackground(Collections.nCopies(CALLERS, ask)).get(1, TimeUnit.MINUTES);
+        Responses responses =
+                inBackground(Collections.nCopies(CALLERS, request)).get(1, TimeUnit.MINUTES);
 
-        System.out.println(heard);
-        assertThat(heard.count()).isZero();
-        assertThat(heard.codes().get("ref_tx_unknown").intValue()).isEqualTo(CALLERS);
+        System.out.println(responses);
+        assertThat(responses.count()).isZero();
+        assertThat(responses.codes().get("ref_tx_unknown").intValue()).isEqualTo(CALLERS);
         caller.debit("pay-1", 300);
-        assertThat(ask.by(caller).text("status")).isEqualTo("OK");
+        assertThat(request.by(caller).text("status")).isEqualTo("OK");
     }
 
     @ParameterizedTest
@@ -88,32 +89,33 @@ class OneKeyTest {
     void fifty_refunds_of_one_debit_add_up_to_no_more_than_it(int amount, int refunded, String refusal)
             throws Exception {
         caller.debit("pay-1", 500);
-        List<Ask> refunds = IntStream.range(0, CALLERS)
-                .mapToObj(i -> Ask.refund("refund-" + i, "pay-1", "w", amount))
+        List<Request> refunds = IntStream.range(0, CALLERS)
+                .mapToObj(i -> Request.refund("refund-" + i, "pay-1", "w", amount))
                 .toList();
         sessions.hold("SELECT * FROM wallet_tx WHERE scope = '" + caller.scope() + "' FOR UPDATE");
-        CompletableFuture<Heard> running = inBackground(refunds);
+        CompletableFuture<Responses> running = inBackground(refunds);
         sessions.awaitSessionsIn("for update", CALLERS);
         sessions.rollBack();
 
-        Heard heard = running.get(1, TimeUnit.MINUTES);
+        Responses responses = running.get(1, TimeUnit.MINUTES);
 
-        heard.assertExecutedOnce();
-        assertThat(heard.moved()).containsEntry("w", (long) refunded);
+        responses.assertExecutedOnce();
+        assertThat(responses.moved()).containsEntry("w", (long) refunded);
         assertThat(caller.balance("w")).isEqualTo(500 + refunded);
         assertThat(refunds)
-                .allSatisfy(refund ->
-                        assertThat(heard.of(refund).getFirst().text("status")).isIn("OK", refusal));
-        Heard again = Load.of(caller, refunds).run(CALLERS);
+                .allSatisfy(refund -> assertThat(responses.of(refund).getFirst().text("status"))
+                        .isIn("OK", refusal));
+        Responses again = Load.of(caller, refunds).run(CALLERS);
         assertThat(refunds).allSatisfy(refund -> {
             assertThat(again.executions(refund)).isZero();
-            assertThat(Heard.says(again.of(refund).getFirst()))
-                    .isEqualTo(Heard.says(heard.of(refund).getFirst()));
+            assertThat(Responses.normalized(again.of(refund).getFirst()))
+                    .isEqualTo(Responses.normalized(responses.of(refund).getFirst()));
         });
         assertThat(caller.balance("w")).isEqualTo(500 + refunded);
     }
 
-    private CompletableFuture<Heard> inBackground(List<Ask> asks) {
-        return CompletableFuture.supplyAsync(() -> Load.of(caller, asks).run(asks.size()), Thread::startVirtualThread);
+    private CompletableFuture<Responses> inBackground(List<Request> requests) {
+        return CompletableFuture.supplyAsync(
+                () -> Load.of(caller, requests).run(requests.size()), Thread::startVirtualThread);
     }
 }

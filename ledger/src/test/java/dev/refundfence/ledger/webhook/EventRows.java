@@ -8,10 +8,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of one client as they stand in the table, and time that passes when the test says so. */
+/** Reads one client's event rows and shifts their times. */
 record EventRows(TestLedger ledger, String scope) {
 
-    /** What was put off is due now. */
+    /** Makes postponed events due now. */
     void makeDue() throws SQLException {
         change("next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at IS NOT NULL");
     }

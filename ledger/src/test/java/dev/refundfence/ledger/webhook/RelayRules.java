@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client hears of its refunds, on a real database and over real HTTP. */
+/** Webhook delivery on a real database and over real HTTP. */
 abstract class RelayRules {
 
     private final TestLedger ledger;
-    private final WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
+    private final WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
     private Caller caller;
     private EventRows rows;
     private Receiver receiver;
@@ -57,7 +57,7 @@ abstract class RelayRules {
     }
 
     private void round() {
-        relay(courier).round();
+        relay(sender).round();
     }
 
     private void refunds(int count) {
@@ -67,7 +67,7 @@ abstract class RelayRules {
     }
 
     @Test
-    void refund_is_told_once_and_its_debit_is_not() throws SQLException {
+    void refund_is_delivered_once_and_its_debit_has_no_event() throws SQLException {
         caller.refund("refund-1", "pay-1", 300);
         caller.refund("refund-1", "pay-1", 300);
         round();
@@ -82,7 +82,7 @@ abstract class RelayRules {
     }
 
     @Test
-    void refused_refund_is_told_as_failed_with_its_reason() {
+    void refused_refund_is_delivered_as_failed_with_its_reason() {
         caller.refund("refund-1", "pay-1", 1001);
         round();
         assertThat(receiver.arrivals.getFirst().json().path("type").asString()).isEqualTo("refund.failed");
@@ -103,7 +103,7 @@ abstract class RelayRules {
     }
 
     @Test
-    void refund_before_its_debit_is_told_as_booked_with_nothing_moved_and_the_tombstone_is_not() {
+    void refund_before_its_debit_is_delivered_with_nothing_moved_and_the_tombstone_has_no_event() {
         caller.refund("refund-1", "pay-2", 300);
         caller.debit("pay-2", 300);
         round();
@@ -121,13 +121,13 @@ abstract class RelayRules {
     @ValueSource(ints = {500, 503, 404, 410, 304})
     void other_answer_than_2xx_is_tried_again_with_the_same_id_and_bytes(int status) throws SQLException {
         refunds(1);
-        receiver.manner = Receiver.status(status);
+        receiver.behaviour = Receiver.status(status);
         round();
         assertThat(rows.states()).containsExactly("put off 1 HTTP " + status);
         round();
         assertThat(receiver.arrivals).hasSize(1);
         rows.makeDue();
-        receiver.manner = Receiver.status(200);
+        receiver.behaviour = Receiver.status(200);
         round();
         assertThat(rows.states()).containsExactly("delivered 2 -");
         assertThat(receiver.arrivals.getLast()).isEqualTo(receiver.arrivals.getFirst());
@@ -137,7 +137,7 @@ abstract class RelayRules {
     void redirect_is_not_followed() throws Exception {
         refunds(1);
         try (Receiver elsewhere = Receiver.open()) {
-            receiver.manner = Receiver.redirect(elsewhere.address());
+            receiver.behaviour = Receiver.redirect(elsewhere.address());
             round();
             assertThat(elsewhere.arrivals).isEmpty();
             assertThat(rows.states()).containsExactly("put off 1 HTTP 307");
@@ -145,10 +145,10 @@ abstract class RelayRules {
     }
 
     @Test
-    void receiver_that_does_not_answer_in_time_hears_it_again() throws Exception {
+    void event_is_sent_again_after_a_time_out() throws Exception {
         refunds(1);
         CompletableFuture<Void> end = new CompletableFuture<>();
-        receiver.manner = Receiver.after(end);
+        receiver.behaviour = Receiver.after(end);
         relay(new HttpWebhookSender(Clock.systemUTC(), Duration.ofSeconds(1))).round();
         assertThat(rows.states()).containsExactly("put off 1 no answer within 1 s");
         end.complete(null);
@@ -169,7 +169,7 @@ abstract class RelayRules {
     @Test
     void answer_that_never_ends_is_not_read() throws SQLException {
         refunds(1);
-        receiver.manner = Receiver.endlessly();
+        receiver.behaviour = Receiver.endlessly();
         round();
         assertThat(rows.states()).containsExactly("delivered 1 -");
     }
@@ -179,7 +179,7 @@ abstract class RelayRules {
         refunds(Relay.PAGE + 5);
         CompletableFuture<Void> sent = new CompletableFuture<>();
         WebhookSender waits = (webhook, event) -> {
-            WebhookSender.Tried tried = courier.send(webhook, event);
+            WebhookSender.Tried tried = sender.send(webhook, event);
             sent.join();
             return tried;
         };
@@ -212,7 +212,7 @@ abstract class RelayRules {
     void relay_that_dies_between_sending_and_marking_leaves_it_to_be_sent_again() throws SQLException {
         refunds(1);
         relay((webhook, event) -> {
-                    courier.send(webhook, event);
+                    sender.send(webhook, event);
                     throw new IllegalStateException("killed here");
                 })
                 .round();
@@ -244,7 +244,7 @@ abstract class RelayRules {
     void event_of_more_than_three_days_dies_with_its_last_failure_and_stays_to_be_seen() throws SQLException {
         refunds(1);
         rows.makeOld(3);
-        receiver.manner = Receiver.status(500);
+        receiver.behaviour = Receiver.status(500);
         round();
         assertThat(rows.states()).containsExactly("dead 1 HTTP 500");
         round();
@@ -261,7 +261,7 @@ abstract class RelayRules {
     }
 
     @Test
-    void events_are_forgotten_by_their_age() throws SQLException {
+    void events_are_pruned_by_age() throws SQLException {
         refunds(1);
         rows.makeOld(20);
         ledger.events().prune(Duration.ofDays(21));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
-/** The relays of a whole ledger, as its settings make them. */
+/** The relays of a whole ledger, configured by its settings. */
 @Tag("service")
 class RunningRelaysTest {
 
@@ -33,9 +33,9 @@ class RunningRelaysTest {
 
     @Test
     @Timeout(180)
-    void client_with_a_webhook_is_told_of_its_refunds_and_the_secret_stands_in_no_log() throws Exception {
+    void client_with_a_webhook_receives_its_refunds_and_the_secret_is_not_logged() throws Exception {
         try (Receiver receiver = Receiver.open()) {
-            receiver.manner = Receiver.status(500);
+            receiver.behaviour = Receiver.status(500);
             try (TestLedger ledger = ledger(receiver)) {
                 Caller shop = withDebit(new Caller(ledger, "shop"));
                 shop.refund("refund-1", "pay-1", 100);
@@ -45,7 +45,7 @@ class RunningRelaysTest {
                         && !Thread.currentThread().isInterrupted()) {
                     LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
                 }
-                receiver.manner = Receiver.status(204);
+                receiver.behaviour = Receiver.status(204);
                 shop.refund("refund-2", "pay-1", 100);
                 receiver.awaitArrivals(1);
             }
@@ -56,7 +56,7 @@ class RunningRelaysTest {
     }
 
     @Test
-    void client_without_a_webhook_is_told_nothing() throws Exception {
+    void client_without_a_webhook_receives_nothing() throws Exception {
         try (Receiver receiver = Receiver.open();
                 TestLedger ledger = ledger(receiver)) {
             withDebit(new Caller(ledger, "other")).refund("refund-1", "pay-1", 100);

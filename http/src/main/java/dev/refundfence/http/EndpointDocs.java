@@ -23,10 +23,10 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the OpenAPI document at {@code /v3/api-docs} says of calls. Their paths come from the controllers. What a call takes and answers comes
- * from {@link DocumentedCall}, because bodies are read strictly by code of ours and signatures are seen by no controller.
+ * Adds bodies, signature headers and problems to the OpenAPI document at {@code /v3/api-docs}. Springdoc finds only the paths, because
+ * the controllers read bodies and signatures through {@link RequestReader}.
  */
-public final class DocumentedCalls implements GlobalOperationCustomizer {
+public final class EndpointDocs implements GlobalOperationCustomizer {
 
     private static final String JSON_TYPE = org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
     private static final String PROBLEM_TYPE = org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
@@ -36,19 +36,19 @@ public final class DocumentedCalls implements GlobalOperationCustomizer {
             .changeDefaultPropertyInclusion(value -> value.withValueInclusion(Include.NON_NULL))
             .build();
 
-    private final List<DocumentedCall> calls;
+    private final List<EndpointDoc> endpoints;
 
-    /** Describes these; what no call is named for stays as it is. */
-    public DocumentedCalls(List<DocumentedCall> calls) {
-        this.calls = List.copyOf(calls);
+    /** Endpoints that are not listed keep springdoc's description. */
+    public EndpointDocs(List<EndpointDoc> endpoints) {
+        this.endpoints = List.copyOf(endpoints);
     }
 
     @Override
     public Operation customize(Operation operation, HandlerMethod controller) {
         queries(operation).forEach(query -> query.setName(RecordSchema.snakeCase(query.getName())));
-        calls.stream()
-                .filter(call -> call.method().equals(name(controller)))
-                .forEach(call -> describe(operation, call));
+        endpoints.stream()
+                .filter(endpoint -> endpoint.method().equals(name(controller)))
+                .forEach(endpoint -> describe(operation, endpoint));
         return operation;
     }
 
@@ -66,28 +66,28 @@ public final class DocumentedCalls implements GlobalOperationCustomizer {
                 + controller.getMethod().getName();
     }
 
-    private static void describe(Operation operation, DocumentedCall call) {
-        operation.summary(call.summary());
-        headers(call).forEach(operation::addParametersItem);
-        if (call.body() != null) {
-            operation.requestBody(new RequestBody().required(true).content(content(call.body())));
+    private static void describe(Operation operation, EndpointDoc endpoint) {
+        operation.summary(endpoint.summary());
+        headers(endpoint).forEach(operation::addParametersItem);
+        if (endpoint.body() != null) {
+            operation.requestBody(new RequestBody().required(true).content(content(endpoint.body())));
         }
         ApiResponses responses = new ApiResponses();
-        new TreeMap<>(call.statuses())
-                .forEach((status, said) -> responses.addApiResponse(
-                        status, new ApiResponse().description(said).content(content(call.answer()))));
-        byStatus(call.problems()).forEach((status, codes) -> responses.addApiResponse("" + status, problem(codes)));
+        new TreeMap<>(endpoint.statuses())
+                .forEach((status, description) -> responses.addApiResponse(
+                        status, new ApiResponse().description(description).content(content(endpoint.answer()))));
+        byStatus(endpoint.problems()).forEach((status, codes) -> responses.addApiResponse("" + status, problem(codes)));
         operation.responses(responses);
     }
 
-    private static List<Parameter> headers(DocumentedCall call) {
+    private static List<Parameter> headers(EndpointDoc endpoint) {
         List<Parameter> headers = new ArrayList<>();
         String covered = "\"@method\" \"@path\" \"@query\"";
-        if (call.body() != null) {
+        if (endpoint.body() != null) {
             headers.add(header("Content-Digest", "RFC 9530: sha-256=:(base64 of the SHA-256 of the body):"));
             covered += " \"content-digest\"";
         }
-        if (call.keyed()) {
+        if (endpoint.keyed()) {
             Parameter key =
                     header("Idempotency-Key", "Names the business fact, in every repetition the same: " + Names.RULE);
             key.getSchema().pattern("^" + Names.FORM + "$");
@@ -116,16 +116,16 @@ public final class DocumentedCalls implements GlobalOperationCustomizer {
     }
 
     private static ApiResponse problem(List<ProblemCode> codes) {
-        List<String> words = codes.stream().map(ProblemCode::word).toList();
+        List<String> names = codes.stream().map(ProblemCode::word).toList();
         Schema<?> schema = RecordSchema.of(Problem.class);
         StringSchema code = new StringSchema();
-        words.forEach(code::addEnumItem);
+        names.forEach(code::addEnumItem);
         schema.addProperty("code", code);
         MediaType type = new MediaType().schema(schema);
         codes.forEach(each -> type.addExamples(
-                each.word(), new Example().value(written(each.with("what is wrong with this request, and the fix")))));
+                each.word(), new Example().value(asMap(each.with("what is wrong with this request, and the fix")))));
         return new ApiResponse()
-                .description(String.join(", ", words))
+                .description(String.join(", ", names))
                 .content(new Content().addMediaType(PROBLEM_TYPE, type));
     }
 
@@ -135,11 +135,11 @@ public final class DocumentedCalls implements GlobalOperationCustomizer {
                         JSON_TYPE,
                         new MediaType()
                                 .schema(RecordSchema.of(example.getClass()))
-                                .example(written(example)));
+                                .example(asMap(example)));
     }
 
-    // A map, because the document is written by another JSON library than ours.
-    private static Object written(Record example) {
+    // A map, because springdoc writes the document with another JSON library.
+    private static Object asMap(Record example) {
         return JSON.convertValue(example, Map.class);
     }
 }

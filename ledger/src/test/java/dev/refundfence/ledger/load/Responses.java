@@ -13,31 +13,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the callers of a load were told, by key. Written by many threads, read when they are done. */
-final class Heard {
+/** The responses to a load, by request. Written by many threads and read after they finish. */
+final class Responses {
 
-    private final Map<Ask, Queue<Reply>> answers = new ConcurrentHashMap<>();
-    private final Set<Ask> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<Request, Queue<Reply>> answers = new ConcurrentHashMap<>();
+    private final Set<Request> unanswered = ConcurrentHashMap.newKeySet();
     private final Map<String, LongAdder> codes = new ConcurrentHashMap<>();
 
-    void answer(Ask ask, Reply reply) {
-        answers.computeIfAbsent(ask, any -> new ConcurrentLinkedQueue<>()).add(reply);
+    void answer(Request request, Reply reply) {
+        answers.computeIfAbsent(request, any -> new ConcurrentLinkedQueue<>()).add(reply);
     }
 
     void code(String code) {
         codes.computeIfAbsent(code, any -> new LongAdder()).increment();
     }
 
-    /** It was sent, and whether it was booked is not known. */
-    void noAnswer(Ask ask) {
-        unanswered.add(ask);
+    /** Records a request that was sent and may or may not be booked. */
+    void noAnswer(Request request) {
+        unanswered.add(request);
     }
 
-    Set<Ask> unanswered() {
+    Set<Request> unanswered() {
         return unanswered;
     }
 
-    /** How often something else than an answer came, by its code. */
+    /** How often each error code occurred. */
     Map<String, LongAdder> codes() {
         return new TreeMap<>(codes);
     }
@@ -46,47 +46,48 @@ final class Heard {
         return answers.values().stream().mapToLong(Queue::size).sum();
     }
 
-    Set<Ask> answered() {
+    Set<Request> answered() {
         return answers.keySet();
     }
 
-    List<Reply> of(Ask ask) {
-        return List.copyOf(answers.get(ask));
+    List<Reply> of(Request request) {
+        return List.copyOf(answers.get(request));
     }
 
-    long executions(Ask ask) {
-        return answers.get(ask).stream()
+    long executions(Request request) {
+        return answers.get(request).stream()
                 .filter(reply -> !reply.body().path("replayed").asBoolean())
                 .count();
     }
 
-    /** What an answer says, told the first time or again. */
-    static String says(Reply reply) {
+    /** The response body with {@code replayed} normalized, for comparing. */
+    static String normalized(Reply reply) {
         return reply.raw().body().replace("\"replayed\":true", "\"replayed\":false");
     }
 
-    /** Each key was executed by one request, or cancelled by another's, and all others heard the same. */
+    /** Each key was executed exactly once, or cancelled by a refund, and all its responses are equal. */
     void assertExecutedOnce() {
-        assertThat(answered()).allSatisfy(ask -> {
-            boolean byItself = !of(ask).getFirst().text("status").equals("CANCELLED");
-            assertThat(executions(ask)).as("executions of " + ask).isEqualTo(byItself ? 1 : 0);
+        assertThat(answered()).allSatisfy(request -> {
+            boolean byItself = !of(request).getFirst().text("status").equals("CANCELLED");
+            assertThat(executions(request)).as("executions of " + request).isEqualTo(byItself ? 1 : 0);
         });
         assertSameAnswers();
     }
 
-    /** Whoever asked with one key heard the same. */
+    /** All responses for one key are equal. */
     void assertSameAnswers() {
         assertThat(answered())
-                .allSatisfy(ask -> assertThat(of(ask).stream().map(Heard::says).distinct())
-                        .as("answers to " + ask)
+                .allSatisfy(request -> assertThat(
+                                of(request).stream().map(Responses::normalized).distinct())
+                        .as("answers to " + request)
                         .hasSize(1));
     }
 
-    /** What each wallet has lost or gained by the answers, each key counted once. */
+    /** The net change of each wallet according to the responses, counting each key once. */
     Map<String, Long> moved() {
         Map<String, Long> moved = new HashMap<>();
-        answered().forEach(ask -> {
-            Reply reply = answers.get(ask).element();
+        answered().forEach(request -> {
+            Reply reply = answers.get(request).element();
             moved.merge(reply.text("account_id"), moved(reply), Long::sum);
         });
         return moved;
@@ -97,12 +98,12 @@ final class Heard {
         return took ? -reply.number("amount_minor") : reply.number("refunded_minor");
     }
 
-    /** For people: how often each status and each code was heard. */
+    /** A summary: how often each status and each error code occurred. */
     @Override
     public String toString() {
         Map<String, Long> statuses = new TreeMap<>();
-        answered().forEach(ask -> {
-            Reply reply = answers.get(ask).element();
+        answered().forEach(request -> {
+            Reply reply = answers.get(request).element();
             statuses.merge(reply.text("op") + " " + reply.text("status"), 1L, Long::sum);
         });
         return count() + " answers to " + answers.size() + " keys " + statuses + ", not answers: " + codes();

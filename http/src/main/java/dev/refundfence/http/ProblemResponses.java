@@ -16,15 +16,15 @@ import org.springframework.web.servlet.NoHandlerFoundException;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Every error as a problem with a stable code. What nobody planned is logged and told without its insides. A service extends it by what its
- * own parts throw.
+ * Maps every exception to a problem with a stable code. Unexpected exceptions are logged and their details are not returned. Each
+ * service extends this with handlers for its own exceptions.
  */
-public abstract class ProblemAnswers {
+public abstract class ProblemResponses {
 
-    /** Soon enough for a lock or a restart, and no storm. */
+    /** The Retry-After for short outages such as a lock or a restart. */
     protected static final Duration SOON = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProblemAnswers.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemResponses.class);
 
     @ExceptionHandler
     ResponseEntity<Problem> refused(ProblemException refused) {
@@ -34,18 +34,18 @@ public abstract class ProblemAnswers {
     @ExceptionHandler({NoHandlerFoundException.class, NoResourceFoundException.class})
     ResponseEntity<Problem> unknownPath(HttpServletRequest request) {
         return respond(
-                CallProblem.NOT_FOUND.with("nothing is served at " + request.getRequestURI()), new HttpHeaders());
+                RequestProblem.NOT_FOUND.with("nothing is served at " + request.getRequestURI()), new HttpHeaders());
     }
 
     @ExceptionHandler
     ResponseEntity<Problem> wrongMethod(HttpRequestMethodNotSupportedException wrong) {
         return respond(
-                CallProblem.METHOD_NOT_ALLOWED.with(
+                RequestProblem.METHOD_NOT_ALLOWED.with(
                         "this path does not take " + wrong.getMethod() + "; the header Allow names what it takes"),
                 wrong.getHeaders());
     }
 
-    /** The container reads a query only when somebody asks for it, and Spring a variable when a method wants it. */
+    /** These surface late: Tomcat parses the query on first use, and Spring converts a variable when it calls the handler. */
     @ExceptionHandler({
         InvalidParameterException.class,
         ServletRequestBindingException.class,
@@ -53,21 +53,21 @@ public abstract class ProblemAnswers {
     })
     ResponseEntity<Problem> unreadable() {
         return respond(
-                CallProblem.REQUEST_INVALID.with("the path or the query is not as this call takes it"),
+                RequestProblem.REQUEST_INVALID.with("the path or the query is not as this call takes it"),
                 new HttpHeaders());
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> unplanned(Exception trouble, HttpServletRequest request) {
-        LOG.error("Unplanned at {} {}", request.getMethod(), request.getRequestURI(), trouble);
+    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request) {
+        LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
         return respond(
-                CallProblem.INTERNAL_ERROR.with(
+                RequestProblem.INTERNAL_ERROR.with(
                         "this service failed; its log says where. Send the same request with the"
                                 + " same Idempotency-Key again to learn what became of it"),
                 new HttpHeaders());
     }
 
-    /** The problem as an answer. */
+    /** Builds the response for a problem. */
     public static ResponseEntity<Problem> respond(Problem problem, HttpHeaders headers) {
         return ResponseEntity.status(problem.status())
                 .headers(headers)
@@ -75,7 +75,7 @@ public abstract class ProblemAnswers {
                 .body(problem);
     }
 
-    /** When to ask again; rounded up, because a second too early is the same refusal again. */
+    /** A Retry-After header, rounded up because an early retry would be refused again. */
     public static HttpHeaders retryAfter(Duration wait) {
         HttpHeaders headers = new HttpHeaders();
         headers.set(

@@ -2,8 +2,8 @@ package dev.refundfence.http;
 
 import dev.refundfence.signature.Verdict;
 
-/** What is wrong with a call whatever it asks for, in the order in which a call is checked. */
-public enum CallProblem implements ProblemCode {
+/** The problems that any request can have, in the order in which they are checked. */
+public enum RequestProblem implements ProblemCode {
     NOT_FOUND(404, "Not found"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     BODY_TOO_LARGE(413, "Body too large"),
@@ -23,12 +23,12 @@ public enum CallProblem implements ProblemCode {
     private final int status;
     private final String title;
 
-    CallProblem(int status, String title) {
+    RequestProblem(int status, String title) {
         this.status = status;
         this.title = title;
     }
 
-    static CallProblem of(Verdict.Why why) {
+    static RequestProblem of(Verdict.Why why) {
         return switch (why) {
             case SIGNATURE_MISSING -> SIGNATURE_MISSING;
             case SIGNATURE_INVALID -> SIGNATURE_INVALID;
