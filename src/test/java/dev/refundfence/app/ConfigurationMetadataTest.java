@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.json.JsonParserFactory;
 
-/** What an editor shows of our keys. */
+/** The descriptions that an IDE shows for our configuration keys. */
 class ConfigurationMetadataTest {
 
     @Test

@@ -39,7 +39,7 @@ class DatabaseStartTest {
     @Tag("service")
     void user_of_a_fixed_host_gets_its_rights() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
-        // Matches every IPv4 address, yet is another account than the one for '%'.
+        // Matches every IPv4 address, but is a different account from the one for '%'.
         String account = access.user() + "@'%.%'";
         try (Connection root = DatabaseServer.shared().connectAsAdministrator();
                 Statement sql = root.createStatement()) {

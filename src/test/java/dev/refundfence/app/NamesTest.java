@@ -6,7 +6,7 @@ import dev.refundfence.services.TemporalServer;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import org.junit.jupiter.api.Test;
 
-/** Names that stand in two modules because neither may know the other. */
+/** Names that are duplicated in two modules, because neither may depend on the other. */
 class NamesTest {
 
     @Test

@@ -18,14 +18,14 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
-/** That the rounds are made whatever else runs. */
+/** Periodic tasks run even while the sweep is busy. */
 class PeriodicTasksTest {
 
     @EnableScheduling
     static class Scheduling {}
 
-    /** Is away, and tells that it was asked. */
-    private static final class Away extends AbstractDataSource {
+    /** An unreachable database that records the connection attempt. */
+    private static final class UnreachableDatabase extends AbstractDataSource {
         private final CountDownLatch asked = new CountDownLatch(1);
 
         @Override
@@ -41,17 +41,17 @@ class PeriodicTasksTest {
     }
 
     @Test
-    void long_pass_of_the_sweep_stops_no_round() throws InterruptedException {
-        // As Spring Boot makes it where threads are virtual.
+    void long_sweep_pass_does_not_block_periodic_tasks() throws InterruptedException {
+        // The scheduler that Spring Boot creates for virtual threads.
         SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
         scheduler.setVirtualThreads(true);
         CountDownLatch sweeping = new CountDownLatch(1);
         CountDownLatch swept = new CountDownLatch(1);
-        Away database = new Away();
+        UnreachableDatabase database = new UnreachableDatabase();
         try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
             context.registerBean("taskScheduler", SimpleAsyncTaskScheduler.class, () -> scheduler);
             context.register(Scheduling.class);
-            context.registerBean(PeriodicTasks.class, () -> rounds(new Transactions(database)));
+            context.registerBean(PeriodicTasks.class, () -> periodicTasks(new Transactions(database)));
             scheduler.start();
             var unused = scheduler.scheduleWithFixedDelay(() -> sweep(sweeping, swept), Duration.ofDays(1));
             assertThat(sweeping.await(10, TimeUnit.SECONDS)).isTrue();
@@ -61,10 +61,10 @@ class PeriodicTasksTest {
         }
     }
 
-    private static PeriodicTasks rounds(Transactions transactions) {
-        RateLimits budgets =
+    private static PeriodicTasks periodicTasks(Transactions transactions) {
+        RateLimits rateLimits =
                 new RateLimits(Map.of(), new ProviderControls(transactions), (provider, rate, why) -> true);
-        return new PeriodicTasks(budgets, new ServerIdentity(transactions), new Providers(Map.of()));
+        return new PeriodicTasks(rateLimits, new ServerIdentity(transactions), new Providers(Map.of()));
     }
 
     private static void sweep(CountDownLatch sweeping, CountDownLatch swept) {

@@ -26,7 +26,7 @@ import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ClassPathResource;
 
-/** Every fault by its key, all at once, and the documented defaults. */
+/** The validation of the settings, and the documented defaults. */
 class RefundsPropertiesTest {
 
     private static final String STRIPE = "refunds.providers.stripe.";
@@ -123,7 +123,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void capitals_make_no_other_operator() {
+    void operator_names_are_case_insensitive() {
         String secret = "{noop}" + "s".repeat(32);
         assertThat(faults(Map.of(
                         "refunds.operators[0].name",
@@ -203,7 +203,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void all_faults_are_told_at_once() {
+    void all_faults_are_reported_at_once() {
         assertThat(faults(Map.of("refunds.lease", "60s", "refunds.sweep-every", "0s")))
                 .hasSize(2);
     }

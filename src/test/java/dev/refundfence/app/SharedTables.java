@@ -7,7 +7,7 @@ import dev.refundfence.store.database.Schema;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** One schema for the tests that begin with empty tables: migrating takes longer than they do. */
+/** One schema for all tests that start with empty tables, because migrating takes longer than they do. */
 public final class SharedTables {
     private static final SchemaAccess ACCESS = DatabaseServer.shared().freshSchema();
 

@@ -13,12 +13,12 @@ class SlotsTest {
 
     @Test
     void provider_that_answers_nothing_fills_its_own_slots_and_no_more() {
-        // Three seconds to connect, three to answer, and the burst.
+        // Three seconds to connect, three to read, and the burst.
         assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 100)).isEqualTo(700);
         assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 0.5)).isEqualTo(4);
     }
 
-    /** Whoever forgets it gets the library's 200 for all providers together. */
+    /** Without this, all providers would share the SDK's default of 200 slots. */
     @Test
     void worker_is_given_its_slots() {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();

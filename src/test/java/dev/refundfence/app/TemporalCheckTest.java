@@ -37,7 +37,7 @@ class TemporalCheckTest {
         }
     }
 
-    /** As after a loss of its data; runs that name an attribute which it does not know are refused. */
+    /** Simulates a loss of data. Temporal refuses runs that set an unknown attribute. */
     @Test
     @Tag("service")
     void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {

@@ -3,14 +3,14 @@ package dev.refundfence.app.cli;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where the application is, for every command that asks it something. */
+/** Finds the application's address. */
 final class ApplicationUrl {
 
     private ApplicationUrl() {}
 
-    /** What {@code REFUNDS_URL} says, else the stack that is up, else the usual address. Without a slash at the end. */
-    static String find(Map<String, String> given, Path folder) {
-        String url = given.getOrDefault(
+    /** Returns {@code REFUNDS_URL}, else the running stack's address, else the default; without a trailing slash. */
+    static String find(Map<String, String> environment, Path folder) {
+        String url = environment.getOrDefault(
                 "REFUNDS_URL",
                 LocalStack.running(folder).flatMap(LocalStack::applicationUrl).orElse("http://127.0.0.1:8080"));
         if (!url.matches("https?://[^/?#]+/*")) {

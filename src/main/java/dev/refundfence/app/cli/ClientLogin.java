@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Which order service asks, and where. From the environment, else from the stack that is up; never from arguments, which every process of
- * the machine can read.
+ * A caller's credentials and the application's address. They come from the environment or the running stack, never
+ * from arguments, which other processes can read.
  */
 record ClientLogin(String url, String scope, String secret) {
 
-    /** Refuses what is missing with an {@link IllegalArgumentException} that names the variable. */
-    static ClientLogin find(Map<String, String> given, Path folder) {
-        String url = ApplicationUrl.find(given, folder);
-        String scope = given.get("REFUNDS_CLIENT");
-        String secret = given.get("REFUNDS_SECRET");
+    /** Throws an {@link IllegalArgumentException} that names any missing variable. */
+    static ClientLogin find(Map<String, String> environment, Path folder) {
+        String url = ApplicationUrl.find(environment, folder);
+        String scope = environment.get("REFUNDS_CLIENT");
+        String secret = environment.get("REFUNDS_SECRET");
         if (scope != null && secret != null) {
             return new ClientLogin(url, scope, secret);
         }
@@ -40,7 +40,7 @@ record ClientLogin(String url, String scope, String secret) {
         return new Connection(url, new SignedRequests(new Signer(scope, SigningSecret.of(secret))));
     }
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return scope + " at " + url;

@@ -34,7 +34,7 @@ abstract class KeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Reply reply = ClientLogin.connect().ask(request("/v1/refunds/" + Call.part(key)));
+        Reply reply = ClientLogin.connect().sendExpectingSuccess(request("/v1/refunds/" + Call.part(key)));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(reply.body());

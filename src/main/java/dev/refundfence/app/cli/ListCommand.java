@@ -74,7 +74,7 @@ final class ListCommand implements Callable<Integer> {
         String cursor = null;
         int left = limit;
         do {
-            Reply reply = connection.ask(Call.get(
+            Reply reply = connection.sendExpectingSuccess(Call.get(
                     "/v1/refunds?limit=" + Math.min(left, PAGE) + filter() + Call.parameter("cursor", cursor)));
             JsonNode page = reply.json();
             if (json) {

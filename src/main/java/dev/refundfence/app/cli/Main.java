@@ -1,11 +1,5 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.KeyCommand.Cancel;
-import dev.refundfence.app.cli.KeyCommand.Get;
-import dev.refundfence.app.cli.KeyCommand.History;
-import dev.refundfence.app.cli.ProviderCommand.Budget;
-import dev.refundfence.app.cli.ProviderCommand.Pause;
-import dev.refundfence.app.cli.ProviderCommand.Resume;
 import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
 import java.io.PrintWriter;
@@ -21,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The one entry point of the application's jar. */
+/** The entry point of the application's jar. */
 @Command(
         name = "refunds",
         mixinStandardHelpOptions = true,
@@ -31,18 +25,18 @@ import picocli.CommandLine.Spec;
             Migrate.class,
             Serve.class,
             Submit.class,
-            Get.class,
+            KeyCommand.Get.class,
             ListCommand.class,
-            History.class,
-            Cancel.class,
+            KeyCommand.History.class,
+            KeyCommand.Cancel.class,
             CallCommand.class,
             Review.class,
             Orphans.class,
             Events.class,
             Reconcile.class,
-            Pause.class,
-            Resume.class,
-            Budget.class,
+            ProviderCommand.Pause.class,
+            ProviderCommand.Resume.class,
+            ProviderCommand.Budget.class,
             Unwedge.class,
             Verify.class,
             GenerateCompletion.class,
@@ -50,18 +44,18 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nDone by the launcher itself:%n",
         footer = {
-            "  test [--fast|--all]  the tests, within ten minutes; --fast what needs no service, --all the long runs too",
-            "  build                builds what changed, and nothing else",
+            "  test [--fast|--all]  runs the tests in ten minutes; --fast: only those without services; --all: long ones too",
+            "  build                builds what changed",
             "",
             "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there.",
             "Completion for your shell: source <(./refunds generate-completion)"
         })
 public final class Main implements Runnable {
     @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli before anything is called.
+    @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
-    /** Ends the JVM with the status of the command, except for `serve`, which ends when it is told to. */
+    /** Runs the command and exits with its status. After {@code serve} the JVM keeps running. */
     public static void main(String[] arguments) {
         execute(Main::commandLine, arguments);
     }
@@ -83,20 +77,20 @@ public final class Main implements Runnable {
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Main());
         line.setExecutionExceptionHandler(Main::explain);
-        // An argument that begins with @ is a body's file, and no list of arguments.
+        // @FILE is a request body for the call command, not a file of arguments.
         line.setExpandAtFiles(false);
         // Its --key=value settings look like options.
         line.getSubcommands().get("serve").setUnmatchedOptionsArePositionalParams(true);
         return line;
     }
 
-    /** A call without a command is a question for help that was put the wrong way. */
+    /** Called when no command is given, which is a usage error. */
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "Which command?");
     }
 
-    /** What a person can mend is told in one paragraph; anything else keeps its stack trace, because we must mend it. */
+    /** Prints a short message for an error that the user can fix, and a stack trace for any other. */
     private static int explain(Exception e, CommandLine line, CommandLine.ParseResult parsed) {
         PrintWriter err = line.getErr();
         return switch (e) {

@@ -8,10 +8,10 @@ import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The review desk, as an operator's client. */
+/** A client for the operator API. */
 final class OperatorClient {
 
-    private static final String DESK = "/operator/v1";
+    private static final String BASE_PATH = "/operator/v1";
 
     private final Connection connection;
 
@@ -26,20 +26,21 @@ final class OperatorClient {
     }
 
     JsonNode get(String path) {
-        return connection.ask(Call.get(DESK + path)).json();
+        return connection.sendExpectingSuccess(Call.get(BASE_PATH + path)).json();
     }
 
     JsonNode post(String path, Map<String, Object> body) {
-        return ask("POST", path, body);
+        return send("POST", path, body);
     }
 
     JsonNode put(String path, Map<String, Object> body) {
-        return ask("PUT", path, body);
+        return send("PUT", path, body);
     }
 
-    private JsonNode ask(String method, String path, Map<String, Object> body) {
+    private JsonNode send(String method, String path, Map<String, Object> body) {
         return connection
-                .ask(new Call(method, DESK + path, null, JsonMapper.shared().writeValueAsString(body)))
+                .sendExpectingSuccess(new Call(
+                        method, BASE_PATH + path, null, JsonMapper.shared().writeValueAsString(body)))
                 .json();
     }
 }

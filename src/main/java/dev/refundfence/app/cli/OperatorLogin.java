@@ -5,23 +5,23 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Where the desk is and who asks. From the environment, else from the stack that is up; never from arguments, which every process of the
- * machine can read.
+ * An operator's credentials and the application's address. They come from the environment or the running stack, never
+ * from arguments, which other processes can read.
  */
 record OperatorLogin(String url, String name, String password) {
 
     private static final Pattern LOOPBACK = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
-    /** Refuses what is missing with an {@link IllegalArgumentException} that names the variable. */
-    static OperatorLogin find(Map<String, String> given, Path folder) {
-        String url = ApplicationUrl.find(given, folder);
+    /** Throws an {@link IllegalArgumentException} that names any missing variable. */
+    static OperatorLogin find(Map<String, String> environment, Path folder) {
+        String url = ApplicationUrl.find(environment, folder);
         if (!url.startsWith("https://") && !LOOPBACK.matcher(url).matches()) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
                             + " your password would travel unencrypted");
         }
-        String name = given.get("REFUNDS_OPERATOR");
-        String password = given.get("REFUNDS_OPERATOR_PASSWORD");
+        String name = environment.get("REFUNDS_OPERATOR");
+        String password = environment.get("REFUNDS_OPERATOR_PASSWORD");
         if (name != null && password != null) {
             return new OperatorLogin(url, name, password);
         }
@@ -35,7 +35,7 @@ record OperatorLogin(String url, String name, String password) {
                         + "REFUNDS_OPERATOR_PASSWORD, or start a stack with ./refunds up, which has operators"));
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return name + " at " + url;

@@ -51,11 +51,13 @@ final class Verify implements Callable<Integer> {
         return differences.isEmpty() ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
-    private static DatabaseLogin login(Map<String, String> given) {
-        String url = given.get("REFUNDS_DB_URL");
+    private static DatabaseLogin login(Map<String, String> environment) {
+        String url = environment.get("REFUNDS_DB_URL");
         if (url != null) {
             return new DatabaseLogin(
-                    url, given.getOrDefault("REFUNDS_DB_USER", ""), given.getOrDefault("REFUNDS_DB_PASSWORD", ""));
+                    url,
+                    environment.getOrDefault("REFUNDS_DB_USER", ""),
+                    environment.getOrDefault("REFUNDS_DB_PASSWORD", ""));
         }
         return LocalStack.running(LocalStack.folder())
                 .flatMap(LocalStack::database)

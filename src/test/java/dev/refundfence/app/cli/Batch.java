@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A shop's nightly files of any length. Ten refunds of 100 share a payment of 1000, whatever order they come in; every fiftieth line asks
- * for more than any payment has.
+ * Generates payment and refund files of any length. Ten refunds of 100 share a payment of 1000, in any order; every
+ * fiftieth line exceeds every payment.
  */
 public record Batch(int lines) {
 
@@ -17,10 +17,10 @@ public record Batch(int lines) {
 
     public static final String CURRENCY = "TWD";
 
-    /** What each payment took, in minor units. */
+    /** The captured amount of each payment, in minor units. */
     public static final int CAPTURED = REFUNDS_A_PAYMENT * AMOUNT;
 
-    /** How many lines no payment can bear. */
+    /** The number of lines that exceed their payment. */
     public int refused() {
         return lines / REFUSED_EVERY;
     }

@@ -22,17 +22,17 @@ class ClientCommandsTest {
     Path home;
 
     private FakeIntake intake;
-    private CommandFixture house;
+    private CommandFixture fixture;
 
     @BeforeEach
     void start() throws IOException {
         intake = FakeIntake.start();
-        house = CommandFixture.at(home, intake);
+        fixture = CommandFixture.at(home, intake);
     }
 
     @AfterEach
     void stop() {
-        house.close();
+        fixture.close();
         intake.close();
     }
 
@@ -55,7 +55,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void get_and_history_show_a_refund_to_people_and_the_very_answer_to_machines() {
+    void get_and_history_print_text_or_the_raw_json() {
         refunds("call", "POST", "/v1/refunds", "--key", "r-1", BODY);
 
         assertThat(refunds("get", "r-1")).containsPattern("state +ready").endsWith("exit 0");
@@ -81,7 +81,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void nobody_there_is_a_missing_service_with_the_fix() {
+    void unreachable_application_is_a_missing_service_with_the_fix() {
         intake.close();
 
         assertThat(refunds("get", "r-1"))

@@ -10,24 +10,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** The command line as a person types it. */
+/** Runs the command line in tests. */
 public final class Commands {
 
     private Commands() {}
 
-    /** What the command said, and how it ended: {@code exit 0} in the last line. */
+    /** Returns the command's output, with its status as the last line: {@code exit 0}. */
     public static String refunds(Object... arguments) {
-        StringWriter said = new StringWriter();
+        StringWriter response = new StringWriter();
         CommandLine line = Main.commandLine();
-        line.setOut(new PrintWriter(said));
-        line.setErr(new PrintWriter(said));
+        line.setOut(new PrintWriter(response));
+        line.setErr(new PrintWriter(response));
         int status = line.execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
         line.getErr().flush();
-        return said + "exit " + status;
+        return response + "exit " + status;
     }
 
-    /** The command as a process of its own that can be killed; it says everything into that file. */
-    public static Process start(Map<String, String> environment, Path said, Object... arguments) throws IOException {
+    /** Starts the command as a process that can be killed. Its output goes to the given file. */
+    public static Process start(Map<String, String> environment, Path response, Object... arguments)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
@@ -37,7 +38,7 @@ public final class Commands {
                 Main.class.getName()));
         Stream.of(arguments).map(Object::toString).forEach(command::add);
         ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile());
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(response.toFile());
         builder.environment().putAll(environment);
         return builder.start();
     }

@@ -28,23 +28,25 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The intake as it is documented, without a database: it believes only signatures of now, takes each key once, and fails as it is told to. */
+/**
+ * The documented intake without a database. It accepts only fresh signatures, stores each key once, and injects faults.
+ */
 final class FakeIntake implements AutoCloseable {
 
     static final String CLIENT = "shop";
     static final String SECRET = "a secret for tests, longer than 32 bytes";
 
-    /** More than this is more than any payment has left. */
+    /** Larger amounts exceed every payment. */
     static final long MOST_REFUNDABLE = 1000;
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** What the next request meets instead of an answer. */
+    /** A fault that replaces the response to a request. */
     interface Fault {
         void strike(HttpExchange exchange, Answer taken) throws IOException;
     }
 
-    /** What the intake would say. Asking for it takes the request in. */
+    /** Produces the normal response. Calling it stores the request. */
     interface Answer {
         Reply get();
     }
@@ -77,17 +79,17 @@ final class FakeIntake implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** No fault at all, where the next ones are to have some. */
+    /** No fault; a placeholder before later faults. */
     static Fault none() {
         return (exchange, answer) -> say(exchange, answer.get());
     }
 
-    /** Tells a process of its own whom to ask, and who it is. */
+    /** Passes the address and credentials to a child process. */
     Map<String, String> variables() {
         return Map.of("REFUNDS_URL", url(), "REFUNDS_CLIENT", CLIENT, "REFUNDS_SECRET", SECRET);
     }
 
-    /** Takes the request in and closes the connection without a word. */
+    /** Stores the request and closes the connection without a response. */
     static Fault cutAfterItWasTaken() {
         return (exchange, answer) -> {
             answer.get();
@@ -99,7 +101,7 @@ final class FakeIntake implements AutoCloseable {
         return (exchange, answer) -> say(exchange, problem(status, code));
     }
 
-    /** As {@link #says}, and when to come again, in seconds. */
+    /** Like {@link #says}, with a Retry-After in seconds. */
     static Fault says(int status, String code, int retryAfter) {
         return (exchange, answer) -> {
             exchange.getResponseHeaders().set("Retry-After", "" + retryAfter);
@@ -107,7 +109,7 @@ final class FakeIntake implements AutoCloseable {
         };
     }
 
-    /** Tells when it holds the request, and answers it when it is let go. */
+    /** Signals that the request has arrived, and responds when released. */
     static Fault holds(CountDownLatch held, CountDownLatch letGo) {
         return (exchange, answer) -> {
             Reply reply = answer.get();
@@ -121,22 +123,22 @@ final class FakeIntake implements AutoCloseable {
         };
     }
 
-    /** The next requests that change something meet these, one each. */
+    /** Applies these faults to the next write requests, one each. */
     void failsWith(Fault... next) {
         faults.addAll(List.of(next));
     }
 
-    /** Every request with that key meets this. */
+    /** Applies the fault to every request with that key. */
     void alwaysFails(String key, Fault fault) {
         faultsByKey.put(key, fault);
     }
 
-    /** How many keys were taken in. */
+    /** The number of keys stored. */
     int taken() {
         return taken.size();
     }
 
-    /** The keys in the order in which they were asked for, repetitions included. */
+    /** The requested keys in order, including repeats. */
     List<String> asked() {
         return asked;
     }

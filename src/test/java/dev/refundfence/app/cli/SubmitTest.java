@@ -25,17 +25,17 @@ class SubmitTest {
     Path home;
 
     private FakeIntake intake;
-    private CommandFixture house;
+    private CommandFixture fixture;
 
     @BeforeEach
     void start() throws IOException {
         intake = FakeIntake.start();
-        house = CommandFixture.at(home, intake);
+        fixture = CommandFixture.at(home, intake);
     }
 
     @AfterEach
     void stop() {
-        house.close();
+        fixture.close();
         intake.close();
     }
 
@@ -43,9 +43,9 @@ class SubmitTest {
     void every_line_is_asked_for_and_its_answer_kept() throws IOException {
         Path file = new Batch(100).writeRefunds(home.resolve("refunds.csv"));
 
-        String said = refunds("submit", file);
+        String response = refunds("submit", file);
 
-        assertThat(said)
+        assertThat(response)
                 .containsPattern("accepted +- +98")
                 .containsPattern("refused +exceeds_refundable +2")
                 .endsWith("exit 1");
@@ -129,10 +129,10 @@ class SubmitTest {
                 FakeIntake.says(502, ""),
                 FakeIntake.says(401, "replayed_request"));
 
-        String said = refunds("submit", "--at-once=1", file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,"));
+        String response = refunds("submit", "--at-once=1", file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,"));
 
         assertThat(intake.asked()).containsExactly("r-1", "r-1", "r-1", "r-1", "r-1", "r-1", "r-2");
-        assertThat(said)
+        assertThat(response)
                 .containsPattern("replayed +- +1")
                 .containsPattern("accepted +- +1")
                 .endsWith("exit 0");
@@ -154,7 +154,8 @@ class SubmitTest {
     @Test
     void a_line_that_gets_no_answer_does_not_keep_the_others_from_theirs() throws IOException {
         Path file = new Batch(300).writeRefunds(home.resolve("refunds.csv"));
-        // Line 2 is answered while line 1 waits. Line 3 holds that sender until the other has given up and gone on.
+        // Line 2 gets a response while line 1 waits. Line 3 blocks that sender until the other has given up and moved
+        // on.
         CountDownLatch first = new CountDownLatch(1);
         CountDownLatch third = new CountDownLatch(1);
         CountDownLatch fourth = new CountDownLatch(1);
@@ -201,7 +202,7 @@ class SubmitTest {
     @Test
     @Tag("long")
     @Tag("files")
-    void told_to_end_it_waits_for_what_is_in_flight_and_begins_nothing_new() throws Exception {
+    void on_a_signal_it_finishes_requests_in_flight_and_starts_no_more() throws Exception {
         Path file = file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,", "r-3,pay-1,5,EUR,");
         CountDownLatch held = new CountDownLatch(1);
         CountDownLatch letGo = new CountDownLatch(1);
@@ -228,9 +229,9 @@ class SubmitTest {
     void nothing_is_sent_when_any_line_is_wrong() throws IOException {
         Path file = file("r-1,pay-1,5,EUR,", "r-2,pay-1,15.00,EUR,", "r-1,pay-1,6,EUR,", "r 3,pay-1,5,EUR,");
 
-        String said = refunds("submit", file);
+        String response = refunds("submit", file);
 
-        assertThat(said)
+        assertThat(response)
                 .contains(
                         "line 3: amount_minor must be a whole number of minor units",
                         "line 4: its key r-1 stands on line 2 already, for something else",
@@ -256,7 +257,7 @@ class SubmitTest {
     }
 
     @Test
-    void application_that_asks_for_patience_beyond_all_measure_is_given_up_in_order() throws IOException {
+    void excessive_retry_after_ends_the_run_cleanly() throws IOException {
         intake.failsWith((exchange, answer) -> {
             exchange.getResponseHeaders().set("Retry-After", "Fri, 31 Dec 9999 23:59:59 GMT");
             FakeIntake.says(503, "database_unavailable").strike(exchange, answer);
@@ -277,7 +278,7 @@ class SubmitTest {
     }
 
     @Test
-    void check_sends_nothing_and_needs_nobody() throws IOException {
+    void check_sends_nothing_and_needs_no_application() throws IOException {
         assertThat(refunds("submit", "--check", file("r-1,pay-1,5,EUR,")))
                 .contains("1 lines, each well formed; nothing was sent")
                 .endsWith("exit 0");
@@ -289,9 +290,9 @@ class SubmitTest {
         Path access = home.resolve(".cache/stack/client.access");
         Files.writeString(access, FakeIntake.CLIENT + "\nanother secret, longer than 32 bytes too");
 
-        String said = refunds("submit", "--at-once=1", file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,"));
+        String response = refunds("submit", "--at-once=1", file("r-1,pay-1,5,EUR,", "r-2,pay-1,5,EUR,"));
 
-        assertThat(said)
+        assertThat(response)
                 .contains("signature_invalid", "REFUNDS_SECRET", "2 of 2 lines have no answer")
                 .endsWith("exit 1");
     }

@@ -25,13 +25,13 @@ final class JavaFiles {
     /**
      * One method.
      *
-     * @param where file, name and line
-     * @param lines of its body, braces included
-     * @param parameters how many it takes; 0 where that is not its own choice
+     * @param where file, line and name
+     * @param lines the length of its body, including braces
+     * @param parameters the number of parameters; 0 if a record or a supertype dictates them
      */
     record Method(String where, long lines, int parameters) {}
 
-    /** A record's own constructor takes what the record holds, an overriding method what its interface says. */
+    /** A record dictates the parameters of its constructor, and a supertype those of an overriding method. */
     private static boolean choosesItsParameters(ClassTree owner, MethodTree method) {
         boolean constructs = method.getReturnType() == null && owner.getKind() == Tree.Kind.RECORD;
         boolean overrides = method.getModifiers().getAnnotations().stream()

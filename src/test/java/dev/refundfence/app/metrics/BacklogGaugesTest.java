@@ -15,7 +15,7 @@ import dev.refundfence.store.review.Reviews;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is open shows as the database says, and not at all while nobody can ask it. */
+/** The gauges match the database, and disappear while it is unavailable. */
 @Tag("service")
 class BacklogGaugesTest {
 
@@ -26,7 +26,7 @@ class BacklogGaugesTest {
     private final RefundScene scene = new RefundScene();
     private final BacklogGauges gauges = new BacklogGauges(scene.transactions, scene.registry);
 
-    /** {@code tags}: a name and a value, as often as needed. */
+    /** {@code tags}: alternating names and values. */
     private double value(String name, String... tags) {
         return scene.registry.get(name).tags(tags).gauge().value();
     }
@@ -99,7 +99,7 @@ class BacklogGaugesTest {
                         .size());
     }
 
-    /** A success was told of a refund that failed, and a look-up ended so. */
+    /** A webhook reported success for a failed refund, and the look-up ended with the given outcome. */
     private void verified(Fence failed, VerifyDecision end, String event) {
         Fence fence = scene.contradicted(failed, new Succeeded("pr-" + event));
         if (end instanceof VerifyDecision.Confirmed) {
@@ -134,7 +134,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void numbers_of_a_database_that_is_away_are_gone_and_the_others_stay() {
+    void only_database_gauges_disappear_during_an_outage() {
         scene.accepted();
         gauges.read();
         assertThat(value("refund.database.up")).isEqualTo(1);

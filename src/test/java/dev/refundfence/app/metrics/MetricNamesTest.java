@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Documentation, dashboard and alert rules speak of the numbers that are there, and of no others. */
+/** The documentation, dashboard and alert rules name only metrics that exist. */
 class MetricNamesTest {
 
     static final Path HOME = Path.of(System.getProperty("refunds.home"));
@@ -62,7 +62,7 @@ class MetricNamesTest {
     }
 
     @Test
-    void every_kind_of_news_is_among_those_that_this_test_counts() {
+    void this_test_covers_every_metric_event() {
         assertThat(EVERYTHING.stream().<Class<?>>map(MetricEvent::getClass))
                 .containsExactlyInAnyOrder(MetricEvent.class.getPermittedSubclasses());
     }

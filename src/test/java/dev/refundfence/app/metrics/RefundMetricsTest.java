@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each number moves when what it counts happens, on a real database. */
+/** Each metric changes when its event happens, on a real database. */
 @Tag("service")
 class RefundMetricsTest {
 
@@ -131,7 +131,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void evidence_is_counted_by_its_door_and_whether_its_refund_is_known() {
+    void evidence_is_counted_by_its_kind_and_whether_its_refund_is_known() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));

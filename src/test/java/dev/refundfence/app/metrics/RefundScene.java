@@ -67,7 +67,7 @@ public final class RefundScene {
         SharedTables.empty();
     }
 
-    /** A refund of 1500 of a payment of 2000, by its row. */
+    /** Returns the job id of a new refund of 1500 on a payment of 2000. */
     long accepted() {
         String name = "r-" + NUMBER.incrementAndGet();
         payment("pay-" + name);
@@ -105,7 +105,7 @@ public final class RefundScene {
         calls.store(new CallResult(key(fence.jobId()), fence, kind, outcome, HEARD));
     }
 
-    /** A webhook tells that outcome of a closed refund, and a look-up has begun. */
+    /** A webhook reports that outcome for a closed refund, and a look-up has begun. */
     Fence contradicted(Fence closed, ProviderOutcome outcome) {
         String key = new RefundQueries(transactions).find(key(closed.jobId())).providerKey();
         new EvidenceInbox(transactions)
@@ -128,7 +128,7 @@ public final class RefundScene {
         return calls.begin(fence, kind, order -> "request");
     }
 
-    /** The lease is over and somebody else has the refund. */
+    /** The lease expires and another worker takes the refund over. */
     Fence takenOver(Fence lost) {
         change(lost.jobId(), "lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND");
         return claimed(lost.jobId());
@@ -140,7 +140,7 @@ public final class RefundScene {
                 .update();
     }
 
-    /** {@code tags}: a name and a value, as often as needed. */
+    /** {@code tags}: alternating names and values. */
     double count(String name, String... tags) {
         return registry.get(name).tags(tags).counter().count();
     }

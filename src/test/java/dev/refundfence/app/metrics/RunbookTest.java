@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is woken finds what woke him, and can paste what he finds. */
+/** Every alert has a runbook section, and the runbook's queries are valid. */
 class RunbookTest {
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests that nobody thought of, made from the OpenAPI document by schemathesis and signed: whatever comes, the intake answers as the document
- * says and never fails. Another seed: {@code -Drefunds.seed=N}.
+ * Sends signed requests that schemathesis generates from the OpenAPI document. Every response must match the document.
+ * For another seed: {@code -Drefunds.seed=N}.
  */
 @Tag("service")
 @Tag("long")
@@ -31,15 +31,15 @@ class AnyRequestTest {
         Optional<Path> python = PythonPackages.python("schemathesis", Files.readAllLines(file("requirements.txt")));
         assumeTrue(
                 python.isPresent(), "there is no python3 on the PATH: requests that nobody thought of were not tried");
-        try (IntakeFixture house = new IntakeFixture(DatabaseServer.shared())) {
-            OrdersCaller shop = house.as(IntakeFixture.SHOP);
+        try (IntakeFixture fixture = new IntakeFixture(DatabaseServer.shared())) {
+            OrdersCaller shop = fixture.as(IntakeFixture.SHOP);
             // The one that the document's examples name.
             shop.pay("pay-1001", 1_000_000_000);
 
             String told = run(python.get(), shop);
 
             System.out.println("schemathesis, seed " + SEED + told.substring(told.indexOf("\nTest cases:")));
-            assertThat(house.count("SELECT COUNT(*) FROM refund_jobs"))
+            assertThat(fixture.count("SELECT COUNT(*) FROM refund_jobs"))
                     .as("requests got past the door")
                     .isPositive();
         }

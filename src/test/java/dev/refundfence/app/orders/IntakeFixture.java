@@ -63,19 +63,20 @@ final class IntakeFixture implements AutoCloseable {
     final HikariDataSource pool;
     private final ConfigurableApplicationContext context;
 
-    // No @Configuration: the whole application would find it beside its own and have no Temporal.
+    // Not a @Configuration, or the real application's component scan would pick it up.
     @EnableAutoConfiguration(
             excludeName = {
                 "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
                 "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
                 "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration",
-                // It locks every door for which nobody made another rule; in the application the desk makes one.
+                // Spring Security's default would lock every endpoint. In the application, the operator API's rules
+                // replace it.
                 "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration",
                 "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({OrdersConfiguration.class, PaymentsController.class, RefundsController.class, Problems.class})
-    static class Rooms {}
+    static class TestApplication {}
 
     IntakeFixture(DatabaseServer server) {
         SchemaAccess access = server.freshSchema();
@@ -85,13 +86,13 @@ final class IntakeFixture implements AutoCloseable {
         database.setTargetDataSource(pool);
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
-        context = new SpringApplicationBuilder(Rooms.class)
-                .initializers(
-                        empty -> furnish((GenericApplicationContext) empty, new Transactions(database, this::hear)))
+        context = new SpringApplicationBuilder(TestApplication.class)
+                .initializers(empty ->
+                        registerBeans((GenericApplicationContext) empty, new Transactions(database, this::hear)))
                 .run(settings());
     }
 
-    private void furnish(GenericApplicationContext beans, Transactions transactions) {
+    private void registerBeans(GenericApplicationContext beans, Transactions transactions) {
         RefundQueries refunds = new RefundQueries(transactions);
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
@@ -115,8 +116,8 @@ final class IntakeFixture implements AutoCloseable {
         }
     }
 
-    /** Makes a request during which the database goes away: after acceptance has decided, and before the caller hears it. */
-    OrdersCaller.Said losingDatabase(Supplier<OrdersCaller.Said> request) {
+    /** Makes a request during which the database fails: after acceptance has decided, and before the response. */
+    OrdersCaller.Response losingDatabase(Supplier<OrdersCaller.Response> request) {
         losesDatabase = true;
         try {
             return request.get();
@@ -152,7 +153,7 @@ final class IntakeFixture implements AutoCloseable {
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
                 "--refunds.clients." + SLOW + ".requests-per-second=1"));
-        // One machine asks for a thousand refunds here; how often a client may is a question of its own.
+        // The request limit is high, because one client requests a thousand refunds here. The limit has its own test.
         settings.add("--refunds.clients." + SHOP + ".requests-per-second=100000");
         CLIENTS.forEach(client -> settings.add("--refunds.clients." + client + ".secrets[0]=" + secretOf(client)));
         return settings.toArray(String[]::new);
@@ -174,7 +175,7 @@ final class IntakeFixture implements AutoCloseable {
         return context.getBean(name, type);
     }
 
-    /** Returns when the workflow of that refund was told to start. */
+    /** Waits until the start of that refund's workflow was requested. */
     void awaitStart(String operationKey) throws InterruptedException {
         RefundRequest told;
         do {

@@ -20,18 +20,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many who ask at the same moment: no payment gives back more than it took, and nobody is lost to a lock. */
+/** Concurrent requests never refund more than was captured, and none fails on a lock. */
 @Tag("service")
 class IntakeRaceTest {
 
     private static final int ROUNDS = 10;
-    private static IntakeFixture house;
+    private static IntakeFixture fixture;
     private static OrdersCaller shop;
 
     @BeforeAll
     static void open() {
-        house = IntakeFixture.shared();
-        shop = house.as(IntakeFixture.SHOP);
+        fixture = IntakeFixture.shared();
+        shop = fixture.as(IntakeFixture.SHOP);
     }
 
     @Test
@@ -63,16 +63,16 @@ class IntakeRaceTest {
     }
 
     @Test
-    void of_many_identical_requests_one_is_taken_and_all_others_hear_its_answer() {
+    void of_many_identical_requests_one_is_accepted_and_the_others_are_replayed() {
         shop.pay("one", 100);
 
-        Supplier<OrdersCaller.Said> request = () -> shop.refund("one", "one", 60);
+        Supplier<OrdersCaller.Response> request = () -> shop.refund("one", "one", 60);
         Map<String, Long> answers =
                 atOnce(200, n -> () -> OrdersCaller.despiteOverload(request).brief());
 
         assertThat(answers).isEqualTo(Map.of("201 ready", 1L, "200 ready", 199L));
         assertThat(reserved("one")).isEqualTo(60);
-        assertThat(house.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
+        assertThat(fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
                 .isEqualTo(1);
     }
 
@@ -95,8 +95,8 @@ class IntakeRaceTest {
         assertThat(answers).doesNotContainKey("503 database_unavailable");
         assertThat(reserved(pay))
                 .isEqualTo(40
-                        * house.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '" + pay
-                                + "'"));
+                        * fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '"
+                                + pay + "'"));
     }
 
     @Test
@@ -115,12 +115,12 @@ class IntakeRaceTest {
         shop.pay("full", 100);
         List<Connection> held = new ArrayList<>();
         try {
-            while (held.size() < house.pool.getMaximumPoolSize()) {
-                held.add(house.pool.getConnection());
+            while (held.size() < fixture.pool.getMaximumPoolSize()) {
+                held.add(fixture.pool.getConnection());
             }
-            var said = shop.refund("full", "full", 60);
-            assertThat(said.brief()).isEqualTo("503 database_unavailable");
-            assertThat(said.text("detail")).startsWith("all database connections are in use");
+            var response = shop.refund("full", "full", 60);
+            assertThat(response.brief()).isEqualTo("503 database_unavailable");
+            assertThat(response.text("detail")).startsWith("all database connections are in use");
         } finally {
             for (Connection connection : held) {
                 connection.close();
@@ -130,14 +130,14 @@ class IntakeRaceTest {
     }
 
     private static long reserved(String payment) {
-        return house.sql
+        return fixture.sql
                 .sql("SELECT reserved_minor FROM payments WHERE payment_id = ?")
                 .param(payment)
                 .query(Long.class)
                 .single();
     }
 
-    /** How often each answer was heard by so many who asked at the same moment. */
+    /** Sends the requests concurrently and counts each kind of response. */
     private static Map<String, Long> atOnce(int callers, Function<Integer, Supplier<String>> call) {
         CyclicBarrier together = new CyclicBarrier(callers);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

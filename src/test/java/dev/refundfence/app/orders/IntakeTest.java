@@ -2,7 +2,7 @@ package dev.refundfence.app.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller.Said;
+import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.refund.AcceptAnswer;
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -15,12 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an order service hears when it asks over HTTP. */
+/** The intake's HTTP responses to a caller. */
 @Tag("service")
 class IntakeTest {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static IntakeFixture house;
+    private static IntakeFixture fixture;
     private static OrdersCaller shop;
 
     private final String name = "n" + NUMBER.incrementAndGet();
@@ -28,16 +28,16 @@ class IntakeTest {
 
     @BeforeAll
     static void open() {
-        house = IntakeFixture.shared();
-        shop = house.as(IntakeFixture.SHOP);
+        fixture = IntakeFixture.shared();
+        shop = fixture.as(IntakeFixture.SHOP);
     }
 
     @Test
     void refund_is_accepted_once_and_answered_for_ever() {
         shop.pay(pay, 4500);
 
-        Said first = shop.refund(name, pay, 1500);
-        Said again = shop.refund(name, pay, 1500);
+        Response first = shop.refund(name, pay, 1500);
+        Response again = shop.refund(name, pay, 1500);
 
         assertThat(first.brief()).isEqualTo("201 ready");
         assertThat(first.body().path("replayed").asBoolean()).isFalse();
@@ -54,14 +54,14 @@ class IntakeTest {
     @Test
     void answer_to_a_new_refund_is_what_a_get_shows() {
         shop.pay(pay, 100);
-        Said created = shop.refund(name, pay, 60);
+        Response created = shop.refund(name, pay, 60);
 
         assertThat(created.status()).isEqualTo(201);
         assertThat(created.body()).isEqualTo(shop.get("/v1/refunds/" + name).body());
     }
 
     @Test
-    void words_beside_the_meaning_make_no_other_refund() {
+    void fields_outside_the_identity_do_not_make_another_refund() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
 
@@ -79,7 +79,7 @@ class IntakeTest {
         assertThat(shop.refund(name, pay, 61).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(shop.refund(name, "pay-nobody-knows", 60).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(shop.refund(name, pay, -1).brief()).isEqualTo("422 operation_key_conflict");
-        assertThat(house.counted).hasAtLeastOneElementOfType(AcceptAnswer.Conflict.class);
+        assertThat(fixture.counted).hasAtLeastOneElementOfType(AcceptAnswer.Conflict.class);
     }
 
     @Test
@@ -108,7 +108,7 @@ class IntakeTest {
         shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
         assertThat(shop.refund(name + "-a", pay, 60).brief()).isEqualTo("422 payment_disputed");
 
-        Said over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
+        Response over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
 
         assertThat(over.body().path("disputed").asBoolean()).isFalse();
         assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("201 ready");
@@ -119,7 +119,7 @@ class IntakeTest {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
         assertThat(shop.pay(pay, 101).brief()).isEqualTo("409 payment_conflict");
-        OrdersCaller other = house.as(IntakeFixture.OTHER);
+        OrdersCaller other = fixture.as(IntakeFixture.OTHER);
         assertThat(other.pay(pay, 100).brief()).isEqualTo("409 payment_conflict");
         assertThat(other.put("/v1/payments/" + pay, OrdersCaller.paymentBody("its-own/" + pay, 101))
                         .status())
@@ -129,7 +129,7 @@ class IntakeTest {
     @Test
     void payment_stays_registered_when_its_provider_is_not_configured_any_more() {
         shop.pay(pay, 100);
-        house.sql
+        fixture.sql
                 .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
                 .param(pay)
                 .update();
@@ -140,7 +140,7 @@ class IntakeTest {
                 .isEqualTo("422 provider_unknown");
     }
 
-    /** Each would have a balance of its own, and together they could give back more than was taken. */
+    /** Each would have its own balance, and together they could refund more than was captured. */
     @Test
     void payment_of_the_provider_has_one_id_of_its_caller() {
         shop.pay(pay, 100);
@@ -178,7 +178,7 @@ class IntakeTest {
     void caller_sees_its_own_refunds_and_nobody_elses() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        OrdersCaller other = house.as(IntakeFixture.OTHER);
+        OrdersCaller other = fixture.as(IntakeFixture.OTHER);
 
         assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
@@ -197,9 +197,9 @@ class IntakeTest {
         shop.pay(pay, 100);
         List.of("a", "b", "c").forEach(end -> shop.refund(name + end, pay, 10));
 
-        Said all = shop.get("/v1/refunds?limit=3&payment_id=" + pay);
-        Said first = shop.get("/v1/refunds?limit=2&state=ready&payment_id=" + pay);
-        Said second = shop.get(
+        Response all = shop.get("/v1/refunds?limit=3&payment_id=" + pay);
+        Response first = shop.get("/v1/refunds?limit=2&state=ready&payment_id=" + pay);
+        Response second = shop.get(
                 "/v1/refunds?limit=2&payment_id=" + pay + "&provider=ledger&cursor=" + first.text("next_cursor"));
 
         assertThat(first.body().findValuesAsString("operation_key")).containsExactly(name + "c", name + "b");
@@ -213,14 +213,14 @@ class IntakeTest {
         shop.pay(pay, 100);
         shop.refund(name, pay, 1);
         shop.refund(name + "b", pay, 1);
-        house.sql
+        fixture.sql
                 .sql("UPDATE refund_jobs SET provider_refund_id = 're_1' WHERE operation_key = ?")
                 .param(name)
                 .update();
         String search = "/v1/refunds?provider_refund_id=re_1";
 
         assertThat(shop.get(search).body().findValuesAsString("operation_key")).containsExactly(name);
-        assertThat(house.as(IntakeFixture.OTHER).get(search).body().path("items"))
+        assertThat(fixture.as(IntakeFixture.OTHER).get(search).body().path("items"))
                 .isEmpty();
     }
 
@@ -249,17 +249,17 @@ class IntakeTest {
     void refund_that_somebody_holds_or_that_was_sent_is_not_taken_back() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        house.sql
+        fixture.sql
                 .sql("UPDATE refund_jobs SET state = 'running', attempt = 1, claim_id = UUID(),"
                         + " lease_until = UTC_TIMESTAMP(6) + INTERVAL 20 SECOND WHERE operation_key = ?")
                 .param(name)
                 .update();
-        Said held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
+        Response held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
         assertThat(held.brief()).isEqualTo("409 in_progress");
         assertThat(held.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
 
-        house.sql
+        fixture.sql
                 .sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
                 .param(name)
                 .update();
@@ -268,21 +268,21 @@ class IntakeTest {
     }
 
     @Test
-    void workflow_is_told_of_each_new_refund_behind_the_answer() throws InterruptedException {
+    void workflow_of_each_new_refund_is_started_in_the_background() throws InterruptedException {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
         shop.refund(name, pay, 60);
 
-        house.awaitStart(name);
+        fixture.awaitStart(name);
     }
 
     @Test
     void client_that_calls_too_often_waits_and_holds_up_nobody_else() {
-        OrdersCaller slow = house.as(IntakeFixture.SLOW);
+        OrdersCaller slow = fixture.as(IntakeFixture.SLOW);
         slow.get("/v1/refunds");
         slow.get("/v1/refunds");
 
-        Said third = slow.get("/v1/refunds");
+        Response third = slow.get("/v1/refunds");
 
         assertThat(third.brief()).isEqualTo("429 rate_limited");
         assertThat(third.raw().headers().firstValueAsLong("Retry-After")).hasValue(1);
@@ -291,15 +291,15 @@ class IntakeTest {
 
     @Test
     void client_that_calls_too_often_costs_the_others_no_write_of_the_database() {
-        OrdersCaller slow = house.as(IntakeFixture.SLOW);
-        long before = house.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'");
+        OrdersCaller slow = fixture.as(IntakeFixture.SLOW);
+        long before = fixture.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'");
 
         long refused = IntStream.range(0, 50)
                 .filter(i -> slow.refund(name, pay, 1).status() == 429)
                 .count();
 
         assertThat(refused).isPositive();
-        assertThat(house.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'") - before)
+        assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE client = 'slow-shop'") - before)
                 .isEqualTo(50 - refused);
     }
 
@@ -311,11 +311,11 @@ class IntakeTest {
     }
 
     @Test
-    void refund_that_was_stored_before_the_database_went_away_is_not_said_to_be_nowhere() {
+    void refund_stored_before_a_database_failure_is_not_reported_as_missing() {
         shop.pay(pay, 100);
 
-        Said first = house.losingDatabase(() -> shop.refund(name, pay, 60));
-        Said again = house.losingDatabase(() -> shop.refund(name, pay, 60));
+        Response first = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
+        Response again = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
 
         assertThat(first.brief()).isEqualTo("201 ready");
         assertThat(again.brief()).isEqualTo("503 database_unavailable");
@@ -328,7 +328,7 @@ class IntakeTest {
 
         assertThat(OrdersCaller.send(request).brief()).isEqualTo("404 not_found");
         assertThat(OrdersCaller.send(request).brief()).isEqualTo("401 replayed_request");
-        assertThat(house.count("SELECT COUNT(*) FROM request_nonces WHERE path = '/v1/refunds/" + name + "'"))
+        assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE path = '/v1/refunds/" + name + "'"))
                 .isZero();
     }
 
@@ -345,10 +345,11 @@ class IntakeTest {
     @ParameterizedTest
     @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready"})
     void address_that_the_container_itself_refuses_is_a_problem_like_any_other(String path) {
-        Said said = shop.get("/v1/refunds/" + path);
+        Response response = shop.get("/v1/refunds/" + path);
 
-        assertThat(said.brief()).isEqualTo("400 request_invalid");
-        assertThat(said.raw().headers().firstValue("Content-Type").orElse("")).startsWith("application/problem+json");
+        assertThat(response.brief()).isEqualTo("400 request_invalid");
+        assertThat(response.raw().headers().firstValue("Content-Type").orElse(""))
+                .startsWith("application/problem+json");
     }
 
     @Test

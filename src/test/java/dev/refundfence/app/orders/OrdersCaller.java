@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An order service over HTTP: signs each of its requests anew. */
+/** A caller's HTTP client. It signs each request. */
 public record OrdersCaller(String url, String client, String secret) {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** What came back. */
-    public record Said(int status, JsonNode body, HttpResponse<String> raw) {
+    /** An HTTP response. */
+    public record Response(int status, JsonNode body, HttpResponse<String> raw) {
 
         /** {@code 409 in_progress}, or {@code 201 ready}. */
         public String brief() {
@@ -35,20 +35,20 @@ public record OrdersCaller(String url, String client, String secret) {
         }
     }
 
-    public Said refund(String key, String payment, long minor) {
+    public Response refund(String key, String payment, long minor) {
         return post("/v1/refunds", key, refundBody(payment, minor, "TWD"));
     }
 
-    /** Asks again while the answer is that all connections are in use, three times at most. Any other 503 is returned. */
-    public static Said despiteOverload(Supplier<Said> request) {
-        Said said = request.get();
+    /** Retries up to three times while all connections are in use. Any other 503 is returned. */
+    public static Response despiteOverload(Supplier<Response> request) {
+        Response response = request.get();
         for (int again = 0;
-                again < 3 && said.text("detail").startsWith("all database connections are in use");
+                again < 3 && response.text("detail").startsWith("all database connections are in use");
                 again++) {
-            System.out.println("asking again after " + said.raw().body());
-            said = request.get();
+            System.out.println("asking again after " + response.raw().body());
+            response = request.get();
         }
-        return said;
+        return response;
     }
 
     public static String refundBody(String payment, long minor, String currency) {
@@ -56,7 +56,7 @@ public record OrdersCaller(String url, String client, String secret) {
     }
 
     /** Registers a payment in TWD at the ledger. */
-    public Said pay(String payment, long minor) {
+    public Response pay(String payment, long minor) {
         return put("/v1/payments/" + payment, paymentBody("w/" + payment, minor));
     }
 
@@ -65,19 +65,19 @@ public record OrdersCaller(String url, String client, String secret) {
                 .formatted(at, minor);
     }
 
-    public Said get(String path) {
+    public Response get(String path) {
         return send(signed("GET", path, null, ""));
     }
 
-    public Said put(String path, String body) {
+    public Response put(String path, String body) {
         return send(signed("PUT", path, null, body));
     }
 
-    public Said post(String path, String key, String body) {
+    public Response post(String path, String key, String body) {
         return send(signed("POST", path, key, body));
     }
 
-    /** A request that the test may spoil. {@code key}: null for none; {@code body}: empty for none. */
+    /** A request that the test may tamper with. {@code key}: null for none; {@code body}: empty for none. */
     public HttpRequest.Builder signed(String method, String path, String key, String body) {
         URI address = URI.create(url + path);
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -91,11 +91,11 @@ public record OrdersCaller(String url, String client, String secret) {
         return key == null ? request : request.header("Idempotency-Key", key);
     }
 
-    public static Said send(HttpRequest.Builder request) {
+    public static Response send(HttpRequest.Builder request) {
         try {
             HttpResponse<String> answer = HTTP.send(request.build(), BodyHandlers.ofString());
             String text = answer.body().isEmpty() ? "{}" : answer.body();
-            return new Said(answer.statusCode(), JsonMapper.shared().readTree(text), answer);
+            return new Response(answer.statusCode(), JsonMapper.shared().readTree(text), answer);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         } catch (InterruptedException stopped) {

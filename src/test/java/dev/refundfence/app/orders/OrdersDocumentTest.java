@@ -2,7 +2,7 @@ package dev.refundfence.app.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller.Said;
+import dev.refundfence.app.orders.OrdersCaller.Response;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,13 +15,13 @@ import tools.jackson.databind.JsonNode;
 @Tag("service")
 class OrdersDocumentTest {
 
-    private static IntakeFixture house;
+    private static IntakeFixture fixture;
     private static JsonNode document;
 
     @BeforeAll
     static void open() {
-        house = IntakeFixture.shared();
-        document = house.as(IntakeFixture.SHOP).get("/v3/api-docs").body();
+        fixture = IntakeFixture.shared();
+        document = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").body();
     }
 
     @Test
@@ -41,16 +41,16 @@ class OrdersDocumentTest {
     void every_call_refuses_an_unknown_query_parameter_by_name() {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
-            Said said = OrdersCaller.send(house.as(IntakeFixture.SHOP)
+            Response response = OrdersCaller.send(fixture.as(IntakeFixture.SHOP)
                     .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}"));
 
-            assertThat(said.brief()).isEqualTo("400 parameter_invalid");
-            assertThat(said.text("detail")).contains("'dry_run' is not known");
+            assertThat(response.brief()).isEqualTo("400 parameter_invalid");
+            assertThat(response.text("detail")).contains("'dry_run' is not known");
         });
     }
 
     private static List<String> served() {
-        return house
+        return fixture
                 .bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)
                 .getHandlerMethods()
                 .keySet()
@@ -70,9 +70,9 @@ class OrdersDocumentTest {
 
     @Test
     void examples_are_taken_and_answered_as_documented() {
-        OrdersCaller shop = house.as(IntakeFixture.SHOP);
-        Said payment = shop.put("/v1/payments/pay-1001", example("/v1/payments/{paymentId}", "put"));
-        Said refund = shop.post("/v1/refunds", "refund-7731", example("/v1/refunds", "post"));
+        OrdersCaller shop = fixture.as(IntakeFixture.SHOP);
+        Response payment = shop.put("/v1/payments/pay-1001", example("/v1/payments/{paymentId}", "put"));
+        Response refund = shop.post("/v1/refunds", "refund-7731", example("/v1/refunds", "post"));
 
         assertThat(payment.status()).isEqualTo(201);
         assertThat(refund.status()).isEqualTo(201);

@@ -24,7 +24,7 @@ import java.util.Map;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** An outbox on a real server that begins empty, and time that passes when the test says so. */
+/** An empty outbox on a real database, with time controlled by the test. */
 final class OutboxScene implements AutoCloseable {
 
     private static final Scope SHOP = new Scope("shop");
@@ -59,7 +59,7 @@ final class OutboxScene implements AutoCloseable {
         new Cancellations(transactions).cancel(refund);
     }
 
-    /** For each of so many refunds one more event, whose data is {@code {"job":7,"number":1}}. */
+    /** Adds one event to each of that many refunds, with the data {@code {"job":7,"number":1}}. */
     void oneMoreEventEach(int refunds, int number) {
         sql.sql(
                         "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at)"
@@ -69,14 +69,16 @@ final class OutboxScene implements AutoCloseable {
                 .update();
     }
 
-    /** What a failure put off is due. What a relay holds is not: no first pause is as long. */
+    /**
+     * Makes retries due. Events that a relay holds stay held, because the hold is longer than any first retry delay.
+     */
     void pauseIsOver() {
         try {
             sql.sql("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE tries > 0"
                             + " AND next_try_at < UTC_TIMESTAMP(6) + INTERVAL 10 SECOND")
                     .update();
         } catch (CannotAcquireLockException deadlock) {
-            // A relay wrote the same rows, and the server chose us to give way.
+            // A deadlock with a relay; the server rolled us back.
             pauseIsOver();
         }
     }

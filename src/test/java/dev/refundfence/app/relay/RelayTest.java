@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a receiver hears of refunds, from a real database and over real HTTP. */
+/** The events that a receiver gets, from a real database and over real HTTP. */
 @Tag("service")
 class RelayTest {
 
@@ -47,7 +47,7 @@ class RelayTest {
     }
 
     @Test
-    void refund_is_told_in_order_as_it_stood_each_time_without_what_callers_wrote() {
+    void events_arrive_in_order_with_their_state_and_without_callers_text() {
         scene.acceptedAndCancelled("refund-1");
         while (relay.round()) {}
         assertThat(receiver.arrivals)
@@ -89,10 +89,11 @@ class RelayTest {
         receiver.behaviour = Receiver.status(204);
         while (relay.round()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted dead 2", "refund.cancelled delivered 1");
-        UndeliveredEvents desk = new UndeliveredEvents(scene.transactions);
-        List<String> dead =
-                desk.dead(null, 10).stream().map(UndeliveredEvent::eventId).toList();
-        desk.redrive(dead, "ann", "the receiver is back");
+        UndeliveredEvents undelivered = new UndeliveredEvents(scene.transactions);
+        List<String> dead = undelivered.dead(null, 10).stream()
+                .map(UndeliveredEvent::eventId)
+                .toList();
+        undelivered.redrive(dead, "ann", "the receiver is back");
         while (relay.round()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted delivered 1", "refund.cancelled delivered 1");
     }
@@ -119,18 +120,18 @@ class RelayTest {
     }
 
     @Test
-    void two_instances_tell_each_refunds_events_in_order_and_none_at_the_same_time() throws InterruptedException {
-        twoInstancesTell(200);
+    void two_instances_deliver_each_refunds_events_in_order_and_one_at_a_time() throws InterruptedException {
+        twoInstancesDeliver(200);
     }
 
     @Test
     @Tag("long")
     @Tag("files")
-    void two_instances_tell_thousands_of_events_in_order() throws InterruptedException {
-        twoInstancesTell(1_000);
+    void two_instances_deliver_thousands_of_events_in_order() throws InterruptedException {
+        twoInstancesDeliver(1_000);
     }
 
-    private void twoInstancesTell(int refunds) throws InterruptedException {
+    private void twoInstancesDeliver(int refunds) throws InterruptedException {
         int events = 3;
         Set<String> refused = ConcurrentHashMap.newKeySet();
         receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);
@@ -153,13 +154,13 @@ class RelayTest {
                 .allSatisfy((refund, numbers) -> assertThat(numbers).containsExactly(1, 2, 3));
     }
 
-    /** One event of fifty is taken and refused the first time. */
+    /** The receiver stores one event in fifty but responds with an error the first time. */
     private static boolean isUnlucky(HttpExchange exchange, Set<String> refused) {
         String id = exchange.getRequestHeaders().getFirst("webhook-id");
         return id.hashCode() % 50 == 0 && refused.add(id);
     }
 
-    /** The numbers of each refund's events in the order in which they came, repetitions left out. */
+    /** The numbers of each refund's events in order of arrival, without repeats. */
     private Map<Long, List<Integer>> numbersByRefund() {
         return receiver.arrivals.stream()
                 .distinct()

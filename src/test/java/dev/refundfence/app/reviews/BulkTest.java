@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,7 @@ class BulkTest {
     private static final String PROPOSE = "/operator/v1/reviews/resolutions";
     private static final String APPROVE = "/operator/v1/resolutions/approve";
 
-    private final ReviewApiFixture house = ReviewApiFixture.shared();
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
     private final String cause = "cause-" + UUID.randomUUID();
 
     @TempDir
@@ -29,7 +29,7 @@ class BulkTest {
     void second_person_approves_exactly_what_was_shown_and_may_repeat_it() throws IOException {
         List<String> keys = List.of(waiting(100, "EUR"), waiting(250, "EUR"), waiting(7, "JPY"));
         assertThat(resolveAll("--review-reason=" + cause)).contains("awaiting_approval: 3", "exit 0");
-        String shown = house.command(home, "bob", "review", "approve-all", "--review-reason", cause);
+        String shown = fixture.command(home, "bob", "review", "approve-all", "--review-reason", cause);
         String ids = shown.replaceFirst("(?s).*--proposals ([\\d,]+).*", "$1");
         String total = "send 3.50 EUR, send 7 JPY";
         String later = waiting(900, "EUR");
@@ -38,29 +38,29 @@ class BulkTest {
         assertThat(shown).contains("ticket 7", "--effect '" + total + "'", "exit 2");
         assertThat(approveAll("ann", ids, total)).contains("own_resolution", "refused: 3", "exit 1");
         assertThat(approveAll("bob", ids, "send 3.50 EUR")).contains("nothing was approved", "exit 1");
-        assertThat(keys).extracting(house::state).containsOnly("manual_review");
+        assertThat(keys).extracting(fixture::state).containsOnly("manual_review");
         assertThat(approveAll("bob", ids, total)).contains("applied: 3", "exit 0");
         assertThat(approveAll("bob", ids, total)).contains("applied: 3", "exit 0");
-        assertThat(keys).extracting(house::state).containsOnly("ready");
-        assertThat(keys).extracting(house::lastActor).containsOnly("ann, approved by Bob");
-        assertThat(house.state(later)).isEqualTo("manual_review");
+        assertThat(keys).extracting(fixture::state).containsOnly("ready");
+        assertThat(keys).extracting(fixture::lastActor).containsOnly("ann, approved by Bob");
+        assertThat(fixture.state(later)).isEqualTo("manual_review");
     }
 
     @Test
-    void each_refund_is_judged_by_itself_at_the_approval_and_none_is_small_enough_for_one_person() {
+    void each_refund_is_checked_separately_at_approval_and_all_need_two_operators() {
         List<String> keys = List.of(waiting(1, "TWD"), waiting(1, "TWD"), waiting(2, "TWD"), waiting(1, "TWD"));
-        Said proposed = propose("ann", "'review_reason':'" + cause + "','provider':'ledger'");
-        house.as("ann").resolve(keys.get(0), "send_again");
-        house.sendsWereBegun(house.job(keys.get(1)), "1 SECOND");
+        Response proposed = propose("ann", "'review_reason':'" + cause + "','provider':'ledger'");
+        fixture.as("ann").resolve(keys.get(0), "send_again");
+        fixture.sendsWereBegun(fixture.job(keys.get(1)), "1 SECOND");
         String approvals = proposed.body().findValues("id").stream()
                 .map(id -> "{\"id\":" + id + ",\"effect\":\"release 0.01 TWD\"}")
                 .collect(Collectors.joining(",", "{\"proposals\":[", "]}"));
 
         assertThat(results(proposed)).containsOnly("awaiting_approval");
-        assertThat(results(house.as("bob").post(APPROVE, approvals)))
+        assertThat(results(fixture.as("bob").post(APPROVE, approvals)))
                 .containsExactly("review_changed", "too_early", "review_changed", "applied");
         assertThat(keys)
-                .extracting(house::state)
+                .extracting(fixture::state)
                 .containsExactly("manual_review", "manual_review", "manual_review", "failed");
     }
 
@@ -86,17 +86,17 @@ class BulkTest {
             assertThat(propose("ann", selection).brief()).isEqualTo("400 body_invalid");
         }
         assertThat(propose("vera", first + "]").brief()).isEqualTo("403 role_missing");
-        assertThat(house.as("rita").post(APPROVE, "{}").brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("rita").post(APPROVE, "{}").brief()).isEqualTo("403 role_missing");
         assertThat(results(propose("ann", "'review_reason':'" + cause + "','provider':'other'")))
                 .isEmpty();
         assertThat(resolveAll("--provider=ledger")).contains("say which reviews", "exit 2");
-        assertThat(house.command(home, "bob", "review", "approve-all", key)).contains("none of these reviews waits");
+        assertThat(fixture.command(home, "bob", "review", "approve-all", key)).contains("none of these reviews waits");
     }
 
     /** With a review reason that no other test has. */
     private String waiting(long minor, String currency) {
-        String key = house.inReview(minor, currency);
-        house.sql
+        String key = fixture.inReview(minor, currency);
+        fixture.sql
                 .sql("UPDATE refund_jobs SET review_reason = ? WHERE operation_key = ?")
                 .params(cause, key)
                 .update();
@@ -107,13 +107,13 @@ class BulkTest {
         return "{'scope':'desk-shop','operation_key':'" + key + "','attempt':" + attempt + "}";
     }
 
-    private Said propose(String operator, String selection) {
+    private Response propose(String operator, String selection) {
         String body = "{'resolution':'confirm_nothing_moved','evidence':'e','reason':'r'," + selection + "}";
-        return house.as(operator).post(PROPOSE, body.replace('\'', '"'));
+        return fixture.as(operator).post(PROPOSE, body.replace('\'', '"'));
     }
 
-    private static List<String> results(Said said) {
-        return said.body()
+    private static List<String> results(Response response) {
+        return response.body()
                 .required("items")
                 .valueStream()
                 .map(item ->
@@ -122,7 +122,7 @@ class BulkTest {
     }
 
     private String resolveAll(String selection) throws IOException {
-        return house.command(
+        return fixture.command(
                 home,
                 "ann",
                 "review",
@@ -134,6 +134,6 @@ class BulkTest {
     }
 
     private String approveAll(String operator, String ids, String effect) throws IOException {
-        return house.command(home, operator, "review", "approve-all", "--proposals", ids, "--effect", effect);
+        return fixture.command(home, operator, "review", "approve-all", "--proposals", ids, "--effect", effect);
     }
 }

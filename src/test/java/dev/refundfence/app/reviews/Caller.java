@@ -17,7 +17,7 @@ record Caller(int port, String operator, String secret) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    record Said(int status, JsonNode body, HttpResponse<String> raw) {
+    record Response(int status, JsonNode body, HttpResponse<String> raw) {
 
         /** {@code 409 review_changed}, or {@code 201 applied}. */
         String brief() {
@@ -30,19 +30,19 @@ record Caller(int port, String operator, String secret) {
         }
     }
 
-    Said get(String path) {
+    Response get(String path) {
         return call(request(path).GET());
     }
 
-    Said post(String path, String body) {
+    Response post(String path, String body) {
         return call(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
-    Said put(String path, String body) {
+    Response put(String path, String body) {
         return call(request(path).header("Content-Type", "application/json").PUT(BodyPublishers.ofString(body)));
     }
 
-    Said resolve(String key, String resolution, String... more) {
+    Response resolve(String key, String resolution, String... more) {
         String rest = more.length == 0 ? "" : "," + String.join(",", more);
         return post(
                 "/operator/v1/reviews/desk-shop/" + key + "/resolutions",
@@ -50,7 +50,7 @@ record Caller(int port, String operator, String secret) {
                         + "\",\"attempt\":1,\"evidence\":\"ticket 7\",\"reason\":\"seen there\"" + rest + "}");
     }
 
-    Said approve(long id, String effect) {
+    Response approve(long id, String effect) {
         return post("/operator/v1/resolutions/" + id + "/approve", "{\"effect\":\"" + effect + "\"}");
     }
 
@@ -64,11 +64,11 @@ record Caller(int port, String operator, String secret) {
                         "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8)));
     }
 
-    Said call(HttpRequest.Builder request) {
+    Response call(HttpRequest.Builder request) {
         try {
             HttpResponse<String> answer = HTTP.send(request.build(), BodyHandlers.ofString());
             String text = answer.body().isEmpty() ? "{}" : answer.body();
-            return new Said(answer.statusCode(), JsonMapper.shared().readTree(text), answer);
+            return new Response(answer.statusCode(), JsonMapper.shared().readTree(text), answer);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,35 +12,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What operators see of events that did not arrive, and who may have them sent once more. */
+/** Listing and redriving undelivered events. */
 @Tag("service")
 class EventsApiTest {
 
     private static final String REDRIVE = "/operator/v1/events/redrive";
 
-    private static ReviewApiFixture house;
+    private static ReviewApiFixture fixture;
 
     @BeforeAll
     static void open() {
-        house = ReviewApiFixture.shared();
+        fixture = ReviewApiFixture.shared();
     }
 
     @BeforeEach
-    void nothingIsToBeTold() {
-        house.sql.sql("DELETE FROM outbox_events").update();
+    void noEventIsPending() {
+        fixture.sql.sql("DELETE FROM outbox_events").update();
     }
 
-    /** The events of a refund that nobody would take. Answers their ids. */
+    /** Creates a refund whose events are dead, and returns their ids. */
     private static List<String> dead(String key) {
-        house.sql
+        fixture.sql
                 .sql(
                         "UPDATE outbox_events SET dead_at = UTC_TIMESTAMP(6), next_try_at = NULL, tries = 80, trouble = 'HTTP 500'"
                                 + " WHERE job_id = ?")
-                .param(house.job(key))
+                .param(fixture.job(key))
                 .update();
-        return house.sql
+        return fixture.sql
                 .sql("SELECT event_id FROM outbox_events WHERE job_id = ? ORDER BY id")
-                .param(house.job(key))
+                .param(fixture.job(key))
                 .query(String.class)
                 .list();
     }
@@ -51,7 +51,7 @@ class EventsApiTest {
 
     private static List<String> listed(String query) {
         List<String> ids = new ArrayList<>();
-        house.as("vera")
+        fixture.as("vera")
                 .get("/operator/v1/events" + query)
                 .body()
                 .path("items")
@@ -60,12 +60,12 @@ class EventsApiTest {
     }
 
     @Test
-    void dead_events_are_listed_with_their_refund_and_trouble_a_page_at_a_time() {
-        String key = house.inReview(5, "TWD");
+    void dead_events_are_listed_in_pages_with_their_refund_and_error() {
+        String key = fixture.inReview(5, "TWD");
         List<String> dead = dead(key);
-        house.inReview(5, "TWD");
+        fixture.inReview(5, "TWD");
 
-        Said first = house.as("vera").get("/operator/v1/events?limit=1");
+        Response first = fixture.as("vera").get("/operator/v1/events?limit=1");
 
         assertThat(first.body().path("items").get(0).toString())
                 .contains(
@@ -80,15 +80,18 @@ class EventsApiTest {
 
     @Test
     void dead_event_is_sent_once_more_for_a_reason_and_the_same_request_again_does_nothing() {
-        List<String> dead = dead(house.inReview(5, "TWD"));
+        List<String> dead = dead(fixture.inReview(5, "TWD"));
 
-        Said said = house.as("ann").post(REDRIVE, body(dead, "it is back"));
+        Response response = fixture.as("ann").post(REDRIVE, body(dead, "it is back"));
 
-        assertThat(said.raw().body()).isEqualTo("{\"redriven\":2,\"passed_over\":0}");
-        assertThat(house.as("ann").post(REDRIVE, body(dead, "it is back")).raw().body())
+        assertThat(response.raw().body()).isEqualTo("{\"redriven\":2,\"passed_over\":0}");
+        assertThat(fixture.as("ann")
+                        .post(REDRIVE, body(dead, "it is back"))
+                        .raw()
+                        .body())
                 .isEqualTo("{\"redriven\":0,\"passed_over\":2}");
         assertThat(listed("?state=dead")).isEmpty();
-        assertThat(house.as("vera")
+        assertThat(fixture.as("vera")
                         .get("/operator/v1/events?state=waiting")
                         .body()
                         .path("items")
@@ -99,11 +102,11 @@ class EventsApiTest {
 
     @Test
     void viewer_looks_and_sends_nothing() {
-        List<String> dead = dead(house.inReview(5, "TWD"));
+        List<String> dead = dead(fixture.inReview(5, "TWD"));
 
-        assertThat(house.as("vera").post(REDRIVE, body(dead, "it is back")).brief())
+        assertThat(fixture.as("vera").post(REDRIVE, body(dead, "it is back")).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(new Caller(house.port(), "", "").get("/operator/v1/events").status())
+        assertThat(new Caller(fixture.port(), "", "").get("/operator/v1/events").status())
                 .isEqualTo(401);
         assertThat(listed("")).isEqualTo(dead);
     }
@@ -120,12 +123,12 @@ class EventsApiTest {
                 "{\"event_ids\":[null],\"reason\":\"r\"}|200 ",
             })
     void request_without_events_or_reason_is_refused(String body, String answer) {
-        assertThat(house.as("ann").post(REDRIVE, body).brief().strip()).isEqualTo(answer.strip());
+        assertThat(fixture.as("ann").post(REDRIVE, body).brief().strip()).isEqualTo(answer.strip());
     }
 
     @Test
     void unknown_state_is_refused() {
-        assertThat(house.as("vera").get("/operator/v1/events?state=lost").brief())
+        assertThat(fixture.as("vera").get("/operator/v1/events?state=lost").brief())
                 .isEqualTo("400 parameter_invalid");
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.security.authentication.BadCredentialsException;
 
-/** Counts the work that bcrypt would do, under a clock that stands still. */
+/** Counts the work that bcrypt would do, with a fixed clock. */
 @Timeout(60)
 class LoginsTest implements TimeMeter {
 

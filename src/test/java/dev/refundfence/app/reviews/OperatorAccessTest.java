@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,15 +19,15 @@ import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** What no route of the desk takes, over real HTTP. */
+/** Requests that every operator route refuses, over real HTTP. */
 @Tag("service")
 class OperatorAccessTest {
 
-    private static ReviewApiFixture house;
+    private static ReviewApiFixture fixture;
 
     @BeforeAll
     static void open() {
-        house = ReviewApiFixture.shared();
+        fixture = ReviewApiFixture.shared();
     }
 
     /** Method and path of every mapping in this package, and of those under /operator anywhere else. */
@@ -56,7 +56,7 @@ class OperatorAccessTest {
     @ParameterizedTest
     @MethodSource("routes")
     void no_route_obeys_another_site_or_takes_a_password_over_plain_http(String method, String path) {
-        String own = "http://127.0.0.1:" + house.port();
+        String own = "http://127.0.0.1:" + fixture.port();
         for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1", own + ".evil.example")) {
             assertThat(send(method, path, "Origin", origin)).isEqualTo("403 origin_foreign");
         }
@@ -90,30 +90,30 @@ class OperatorAccessTest {
     }
 
     private static String send(String method, String path, String... headers) {
-        Caller bob = house.as("bob");
+        Caller bob = fixture.as("bob");
         return bob.call(bob.request(path).headers(headers).method(method, BodyPublishers.noBody()))
                 .brief();
     }
 
     @Test
     void guessing_is_answered_with_429_and_a_time_to_wait() {
-        Caller thief = new Caller(house.port(), "thief", "guess");
+        Caller thief = new Caller(fixture.port(), "thief", "guess");
         var guess = thief.request("/operator/v1/reviews")
                 .headers("X-Forwarded-For", "203.0.113.9", "X-Forwarded-Proto", "https");
 
-        Said stopped = Stream.generate(() -> thief.call(guess))
+        Response stopped = Stream.generate(() -> thief.call(guess))
                 .limit(100)
-                .filter(said -> said.status() != 401)
+                .filter(response -> response.status() != 401)
                 .findFirst()
                 .orElseThrow();
 
         assertThat(stopped.brief()).isEqualTo("429 too_many_logins");
         assertThat(stopped.raw().headers().firstValue("Retry-After")).hasValue("6");
-        assertThat(house.as("rita").get("/operator/v1/reviews").status()).isEqualTo(200);
+        assertThat(fixture.as("rita").get("/operator/v1/reviews").status()).isEqualTo(200);
     }
 
     @Test
-    void change_without_json_is_refused_before_any_controller_could_forget_to() {
+    void change_without_json_is_refused_before_it_reaches_a_controller() {
         assertThat(send("POST", "/operator/v1/reviews/of-a-later-version", "Content-Type", "text/plain"))
                 .isEqualTo("415 media_type_unsupported");
     }

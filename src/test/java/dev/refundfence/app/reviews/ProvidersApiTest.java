@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.services.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -13,41 +13,41 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How operators switch providers, who may, and what is refused. */
+/** Changing provider controls: roles, effects and refusals. */
 @Tag("service")
 class ProvidersApiTest {
 
     private static final String LEDGER = "/operator/v1/providers/ledger";
 
-    private static ReviewApiFixture house;
+    private static ReviewApiFixture fixture;
 
     @BeforeAll
     static void open() {
-        house = new ReviewApiFixture();
+        fixture = new ReviewApiFixture();
     }
 
     @AfterAll
     static void close() {
-        house.close();
+        fixture.close();
     }
 
     @AfterEach
     void serverIsTheOldOne() {
-        house.sql
+        fixture.sql
                 .sql("UPDATE database_identity SET adopted_at = NULL"
                         + (DatabaseServer.shared().isMariaDb() ? "" : ", server_uuid = @@server_uuid"))
                 .update();
     }
 
-    private static Said put(String operator, String body) {
-        return house.as(operator).put(LEDGER, body);
+    private static Response put(String operator, String body) {
+        return fixture.as(operator).put(LEDGER, body);
     }
 
     @Test
-    void pause_is_told_with_who_when_and_why_until_an_approver_resumes() {
-        Said paused = put("rita", "{\"sends_paused\":true,\"reason\":\"the ledger moves house\"}");
+    void pause_is_shown_with_who_when_and_why_until_an_approver_resumes() {
+        Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"the ledger moves house\"}");
         assertThat(paused.status()).isEqualTo(200);
-        assertThat(house.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
+        assertThat(fixture.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
         assertThat(paused.body().toString())
                 .contains(
                         "\"sends_paused\":true",
@@ -62,13 +62,13 @@ class ProvidersApiTest {
     }
 
     @Test
-    void budget_is_held_at_the_gate_and_told() {
+    void rate_limit_is_applied_to_the_gate_and_shown() {
         assertThat(put("ann", "{\"calls_per_second\":12.5,\"reason\":\"their limit\"}")
                         .body()
                         .path("calls_per_second")
                         .asDouble())
                 .isEqualTo(12.5);
-        assertThat(house.held).containsEntry("ledger", 12.5);
+        assertThat(fixture.held).containsEntry("ledger", 12.5);
     }
 
     @ParameterizedTest
@@ -86,23 +86,23 @@ class ProvidersApiTest {
                 "ann | {\"calls_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"sends_paused\":true,\"new_database\":true,\"reason\":\"r\"} | 400 body_invalid",
             })
-    void what_cannot_be_meant_is_refused(String operator, String body, String answer) {
+    void invalid_change_is_refused(String operator, String body, String answer) {
         assertThat(put(operator, body).brief()).isEqualTo(answer);
     }
 
     @Test
     void provider_that_is_not_configured_is_not_found() {
-        assertThat(house.as("vera").get("/operator/v1/providers/nobody").brief())
+        assertThat(fixture.as("vera").get("/operator/v1/providers/nobody").brief())
                 .isEqualTo("404 not_found");
     }
 
     @Test
     void provider_that_is_not_configured_any_more_can_be_resumed() {
-        house.sql
+        fixture.sql
                 .sql("INSERT INTO provider_switches (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('old-bank', TRUE, 'ann', UTC_TIMESTAMP(6))")
                 .update();
-        Said resumed = house.as("ann")
+        Response resumed = fixture.as("ann")
                 .put("/operator/v1/providers/old-bank", "{\"sends_paused\":false,\"reason\":\"we left them\"}");
         assertThat(resumed.body().toString()).contains("\"sends_paused\":false", "\"account\":null");
     }
@@ -117,9 +117,9 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_on_a_new_server_needs_somebody_who_says_so() {
+    void resume_on_a_new_server_needs_new_database() {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
-        house.sql
+        fixture.sql
                 .sql("INSERT INTO database_identity (id, server_uuid, noted_at) VALUES (1, 'another', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE server_uuid = 'another'")
                 .update();

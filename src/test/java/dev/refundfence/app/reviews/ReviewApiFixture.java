@@ -63,7 +63,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** The desk alone, over a real database and real HTTP, with Temporal away; and refunds in review. */
+/** The operator API on a real database and real HTTP, without Temporal. It also creates refunds in review. */
 final class ReviewApiFixture implements AutoCloseable {
 
     static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
@@ -80,10 +80,10 @@ final class ReviewApiFixture implements AutoCloseable {
     private final Transactions transactions;
     private final ConfigurableApplicationContext context;
     final JdbcClient sql;
-    /** What Temporal was told to hold, in calls a second by provider. */
+    /** The rate limits sent to Temporal, in calls per second by provider. */
     final Map<String, Double> held = new ConcurrentHashMap<>();
 
-    // No @Configuration: the whole application would find it beside its own and have no Temporal.
+    // Not a @Configuration, or the real application's component scan would pick it up.
     @EnableAutoConfiguration(
             excludeName = {
                 "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
@@ -100,7 +100,7 @@ final class ReviewApiFixture implements AutoCloseable {
         ProvidersController.class,
         Problems.class
     })
-    static class Rooms {}
+    static class TestApplication {}
 
     private boolean holds(String provider, double callsPerSecond, String why) {
         held.put(provider, callsPerSecond);
@@ -116,26 +116,26 @@ final class ReviewApiFixture implements AutoCloseable {
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), access.user());
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
         transactions = new Transactions(pool);
-        // Not of the pool, whose statements nobody commits here.
+        // Not from the pool, whose connections have no autocommit.
         sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
-        context = new SpringApplicationBuilder(Rooms.class)
+        context = new SpringApplicationBuilder(TestApplication.class)
                 .initializers(empty -> {
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(RefundQueries.class, () -> refunds);
-                    // What is answered must not depend on Temporal.
+                    // Responses must not depend on Temporal.
                     beans.registerBean(
                             WorkflowWaker.class,
                             () -> new WorkflowWaker(ReviewApiFixture::away, ReviewApiFixture::away, refunds));
                     beans.registerBean(
                             Resolutions.class, () -> new Resolutions(transactions, ReviewApiFixture::contract));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
-                    ProviderControls switches = new ProviderControls(transactions);
-                    beans.registerBean(ProviderControls.class, () -> switches);
+                    ProviderControls controls = new ProviderControls(transactions);
+                    beans.registerBean(ProviderControls.class, () -> controls);
                     beans.registerBean(ServerIdentity.class, () -> new ServerIdentity(transactions));
                     beans.registerBean(
-                            RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), switches, this::holds));
+                            RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), controls, this::holds));
                     beans.registerBean(EvidenceInbox.class, () -> new EvidenceInbox(transactions));
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })
@@ -178,7 +178,7 @@ final class ReviewApiFixture implements AutoCloseable {
         return shared;
     }
 
-    /** Runs the command line against this desk. {@code home}: a temporary folder. */
+    /** Runs the command line against this fixture. {@code home}: a temporary folder. */
     String command(Path home, String operator, Object... arguments) throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
         Files.write(StackOperators.file(stack), List.of(operator, SECRET, operator, SECRET));
@@ -196,7 +196,7 @@ final class ReviewApiFixture implements AutoCloseable {
         return ((WebServerApplicationContext) context).getWebServer().getPort();
     }
 
-    /** A refund of that much that a person must decide about; its send was begun two hours ago. Answers its key. */
+    /** Creates a refund in review whose send began two hours ago, and returns its key. */
     String inReview(long minor, String currency) {
         String name = "r-" + NUMBER.incrementAndGet();
         new Payments(transactions)
@@ -216,7 +216,7 @@ final class ReviewApiFixture implements AutoCloseable {
         return name;
     }
 
-    /** Claims it and begins the call, hears nothing, and asks a person. */
+    /** Claims the refund, begins the call, and moves it to review without a reply. */
     void toReview(long jobId, NextAction call) {
         Duration lease = Duration.ofSeconds(30);
         Fence fence = new Claims(transactions, new Claims.Holder("w", lease), provider -> "default")

@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.refund.NextAction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,34 +15,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every refusal and every resolution of the desk, over HTTP and on a real database, while Temporal is away. */
+/** Every resolution and refusal of the review API, over HTTP on a real database, without Temporal. */
 @Tag("service")
 class ReviewApiTest {
 
     private static final String ID = "\"provider_refund_id\":\"pr-%s\"";
 
-    private static ReviewApiFixture house;
+    private static ReviewApiFixture fixture;
 
     @BeforeAll
     static void open() {
-        house = new ReviewApiFixture();
+        fixture = new ReviewApiFixture();
     }
 
     @AfterAll
     static void close() {
-        house.close();
+        fixture.close();
     }
 
-    private static Said confirm(String operator, String key) {
-        return house.as(operator).resolve(key, "confirm_succeeded", ID.formatted(key));
+    private static Response confirm(String operator, String key) {
+        return fixture.as(operator).resolve(key, "confirm_succeeded", ID.formatted(key));
     }
 
     @Test
     void review_is_listed_and_shown_with_what_a_resolution_needs() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
 
-        Said shown = house.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
-        Said listed = house.as("vera").get("/operator/v1/reviews?reason=outcome_unknown&provider=ledger&limit=500");
+        Response shown = fixture.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
+        Response listed =
+                fixture.as("vera").get("/operator/v1/reviews?reason=outcome_unknown&provider=ledger&limit=500");
 
         assertThat(listed.status()).isEqualTo(200);
         assertThat(listed.body().path("items").toString())
@@ -54,12 +55,12 @@ class ReviewApiTest {
 
     @Test
     void pages_follow_each_other_by_their_cursor() {
-        house.inReview(1, "TWD");
-        house.inReview(2, "TWD");
-        Said first = house.as("vera").get("/operator/v1/reviews?limit=1");
+        fixture.inReview(1, "TWD");
+        fixture.inReview(2, "TWD");
+        Response first = fixture.as("vera").get("/operator/v1/reviews?limit=1");
         String cursor = first.body().path("next_cursor").asString();
 
-        Said second = house.as("vera").get("/operator/v1/reviews?limit=1&cursor=" + cursor);
+        Response second = fixture.as("vera").get("/operator/v1/reviews?limit=1&cursor=" + cursor);
 
         assertThat(second.body().path("items")).hasSize(1);
         assertThat(second.body().path("items")).isNotEqualTo(first.body().path("items"));
@@ -68,18 +69,18 @@ class ReviewApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"limit=0", "limit=501", "limit=x", "cursor=x", "cursor=2026-01-01T00:00:00Z"})
     void bad_page_is_refused(String query) {
-        assertThat(house.as("vera").get("/operator/v1/reviews?" + query).brief())
+        assertThat(fixture.as("vera").get("/operator/v1/reviews?" + query).brief())
                 .isEqualTo("400 parameter_invalid");
     }
 
     @Test
     void nobody_gets_in_without_the_right_password_and_other_paths_ask_for_none() {
-        Said wrong = new Caller(house.port(), "ann", "wrong").get("/operator/v1/reviews");
+        Response wrong = new Caller(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
 
         assertThat(wrong.brief()).isEqualTo("401 credentials_invalid");
         assertThat(wrong.raw().headers().firstValue("WWW-Authenticate")).hasValue("Basic realm=\"refunds operators\"");
         assertThat(wrong.raw().headers().firstValue("Set-Cookie")).isEmpty();
-        Caller nobody = new Caller(house.port(), "", "");
+        Caller nobody = new Caller(fixture.port(), "", "");
         assertThat(nobody.get("/operator/v1/reviews").status()).isEqualTo(401);
         assertThat(nobody.get("/operator/v1/nothing").status()).isEqualTo(401);
         assertThat(nobody.get("/webhooks/ledger").status()).isEqualTo(404);
@@ -88,32 +89,32 @@ class ReviewApiTest {
 
     @Test
     void viewer_looks_and_neither_proposes_nor_approves() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
 
-        assertThat(house.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
-        assertThat(house.as("vera").approve(1, "none").brief()).isEqualTo("403 role_missing");
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(fixture.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("vera").approve(1, "none").brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
     }
 
     @Test
     void what_is_not_there_is_not_found() {
-        assertThat(house.as("ann").resolve("nobody-knows", "look_up_again").brief())
+        assertThat(fixture.as("ann").resolve("nobody-knows", "look_up_again").brief())
                 .isEqualTo("404 not_found");
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .get("/operator/v1/refunds/desk-shop/nobody-knows")
                         .brief())
                 .isEqualTo("404 not_found");
-        assertThat(house.as("ann").approve(999_999, "none").brief()).isEqualTo("404 not_found");
+        assertThat(fixture.as("ann").approve(999_999, "none").brief()).isEqualTo("404 not_found");
     }
 
     @Test
     void unknown_path_and_wrong_method_have_codes_too() {
-        Said wrongMethod = house.as("bob").get("/operator/v1/resolutions/1/approve");
+        Response wrongMethod = fixture.as("bob").get("/operator/v1/resolutions/1/approve");
 
-        assertThat(house.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
+        assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
         assertThat(wrongMethod.brief()).isEqualTo("405 method_not_allowed");
         assertThat(wrongMethod.raw().headers().firstValue("Allow")).hasValue("POST");
-        assertThat(new Caller(house.port(), "", "").get("/webhooks/ledger").brief())
+        assertThat(new Caller(fixture.port(), "", "").get("/webhooks/ledger").brief())
                 .isEqualTo("404 not_found");
     }
 
@@ -135,95 +136,95 @@ class ReviewApiTest {
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
             })
     void incomplete_or_loose_body_is_refused_by_name(String one, String two, String three, String refusal) {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
         String body = String.join(",", "{\"resolution\":\"confirm_succeeded\",\"attempt\":1", one, two, three) + "}";
 
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .post("/operator/v1/reviews/desk-shop/" + key + "/resolutions", body)
                         .brief())
                 .isEqualTo(refusal);
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
     }
 
     @Test
     void long_reference_is_bounded_and_a_long_body_is_not_read() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
         String path = "/operator/v1/reviews/desk-shop/" + key + "/resolutions";
         String body = "{\"resolution\":\"look_up_again\",\"attempt\":1,\"reason\":\"r\",\"evidence\":\"%s\"}";
 
-        assertThat(house.as("ann").post(path, body.formatted("k".repeat(501))).brief())
+        assertThat(fixture.as("ann").post(path, body.formatted("k".repeat(501))).brief())
                 .isEqualTo("422 evidence_too_long");
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .post(path, body.formatted("k".repeat(70_000)))
                         .brief())
                 .isEqualTo("413 body_too_large");
-        assertThat(house.as("ann").post(path, body.formatted("k".repeat(500))).brief())
+        assertThat(fixture.as("ann").post(path, body.formatted("k".repeat(500))).brief())
                 .isEqualTo("201 applied");
     }
 
     @Test
     void confirmation_of_a_small_amount_needs_one_person_and_is_recorded_with_the_name() {
-        String key = house.inReview(1000, "TWD");
+        String key = fixture.inReview(1000, "TWD");
 
         assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
 
-        assertThat(house.state(key)).isEqualTo("succeeded");
-        assertThat(house.lastActor(key)).isEqualTo("ann");
+        assertThat(fixture.state(key)).isEqualTo("succeeded");
+        assertThat(fixture.lastActor(key)).isEqualTo("ann");
     }
 
     @Test
     void nothing_moved_fails_the_refund_and_look_up_again_needs_nobody_else_whatever_the_amount() {
-        String small = house.inReview(10, "TWD");
-        String large = house.inReview(1_000_000, "TWD");
+        String small = fixture.inReview(10, "TWD");
+        String large = fixture.inReview(1_000_000, "TWD");
 
-        assertThat(house.as("ann").resolve(small, "confirm_nothing_moved").brief())
+        assertThat(fixture.as("ann").resolve(small, "confirm_nothing_moved").brief())
                 .isEqualTo("201 applied");
-        assertThat(house.as("ann").resolve(large, "look_up_again").brief()).isEqualTo("201 applied");
+        assertThat(fixture.as("ann").resolve(large, "look_up_again").brief()).isEqualTo("201 applied");
 
-        assertThat(house.state(small)).isEqualTo("failed");
-        assertThat(house.state(large)).isEqualTo("ready");
+        assertThat(fixture.state(small)).isEqualTo("failed");
+        assertThat(fixture.state(large)).isEqualTo("ready");
     }
 
     @Test
     void above_the_limit_in_a_currency_without_one_and_when_more_moved_a_second_person_is_asked() {
-        String large = house.inReview(1001, "TWD");
-        String other = house.inReview(1, "EUR");
-        String more = house.inReview(10, "TWD");
+        String large = fixture.inReview(1001, "TWD");
+        String other = fixture.inReview(1, "EUR");
+        String more = fixture.inReview(10, "TWD");
 
         assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
-        assertThat(house.as("ann").resolve(other, "confirm_nothing_moved").brief())
+        assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
                 .isEqualTo("201 awaiting_approval");
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .resolve(more, "confirm_succeeded", "\"provider_refund_id\":\"p1\"", "\"moved_minor\":1001")
                         .brief())
                 .isEqualTo("201 awaiting_approval");
-        assertThat(Stream.of(large, other, more).map(house::state)).containsOnly("manual_review");
+        assertThat(Stream.of(large, other, more).map(fixture::state)).containsOnly("manual_review");
     }
 
     @Test
-    void resend_always_needs_another_person_and_no_capitals_make_one() {
-        String key = house.inReview(1, "TWD");
-        Said proposed = house.as("ann").resolve(key, "send_again");
+    void resend_always_needs_another_operator_and_names_are_case_insensitive() {
+        String key = fixture.inReview(1, "TWD");
+        Response proposed = fixture.as("ann").resolve(key, "send_again");
 
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
-        assertThat(house.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
                 .isEqualTo("403 own_resolution");
-        assertThat(house.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())
                 .isEqualTo("403 own_resolution");
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
 
-        assertThat(house.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
                 .isEqualTo("200 applied");
-        assertThat(house.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
                 .isEqualTo("200 applied");
-        assertThat(house.state(key)).isEqualTo("ready");
-        assertThat(house.lastActor(key)).isEqualTo("ann, approved by Bob");
+        assertThat(fixture.state(key)).isEqualTo("ready");
+        assertThat(fixture.lastActor(key)).isEqualTo("ann, approved by Bob");
     }
 
     @Test
     void the_same_request_again_has_the_same_answer_and_is_one_resolution() {
-        String alone = house.inReview(5, "TWD");
-        String both = house.inReview(5000, "TWD");
+        String alone = fixture.inReview(5, "TWD");
+        String both = fixture.inReview(5000, "TWD");
 
         assertThat(confirm("ann", alone).body()).isEqualTo(confirm("ann", alone).body());
         assertThat(confirm("ann", both).body()).isEqualTo(confirm("ann", both).body());
@@ -234,53 +235,54 @@ class ReviewApiTest {
 
     @Test
     void of_two_operators_at_once_one_wins_and_the_other_looks_again() {
-        String key = house.inReview(5, "TWD");
+        String key = fixture.inReview(5, "TWD");
 
-        List<String> said = Stream.of(
+        List<String> response = Stream.of(
                         CompletableFuture.supplyAsync(() -> confirm("ann", key)),
-                        CompletableFuture.supplyAsync(() -> house.as("bob").resolve(key, "confirm_nothing_moved")))
+                        CompletableFuture.supplyAsync(() -> fixture.as("bob").resolve(key, "confirm_nothing_moved")))
                 .toList()
                 .stream()
                 .map(CompletableFuture::join)
-                .map(Said::brief)
+                .map(Response::brief)
                 .toList();
 
-        assertThat(said).containsExactlyInAnyOrder("201 applied", "409 review_changed");
+        assertThat(response).containsExactlyInAnyOrder("201 applied", "409 review_changed");
     }
 
     @Test
     void resolution_and_approval_of_what_moved_on_are_refused() {
-        String key = house.inReview(5000, "TWD");
+        String key = fixture.inReview(5000, "TWD");
         long proposed = confirm("ann", key).id();
-        house.as("ann").resolve(key, "look_up_again");
-        house.toReview(house.job(key), NextAction.RECONCILE);
+        fixture.as("ann").resolve(key, "look_up_again");
+        fixture.toReview(fixture.job(key), NextAction.RECONCILE);
 
-        assertThat(house.as("bob").approve(proposed, "book 50.00 TWD").brief()).isEqualTo("409 review_changed");
-        assertThat(house.as("bob").resolve(key, "look_up_again").brief()).isEqualTo("409 review_changed");
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(fixture.as("bob").approve(proposed, "book 50.00 TWD").brief())
+                .isEqualTo("409 review_changed");
+        assertThat(fixture.as("bob").resolve(key, "look_up_again").brief()).isEqualTo("409 review_changed");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
     }
 
     @Test
     void as_long_as_a_send_may_arrive_and_once_the_key_is_old_there_is_no_release() {
-        String early = house.inReview(5, "TWD");
-        house.sendsWereBegun(house.job(early), "1 SECOND");
-        String old = house.inReview(5, "TWD");
-        house.sendsWereBegun(house.job(old), "3700 DAY");
+        String early = fixture.inReview(5, "TWD");
+        fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
+        String old = fixture.inReview(5, "TWD");
+        fixture.sendsWereBegun(fixture.job(old), "3700 DAY");
 
-        Said tooEarly = house.as("ann").resolve(early, "confirm_nothing_moved");
+        Response tooEarly = fixture.as("ann").resolve(early, "confirm_nothing_moved");
 
         assertThat(tooEarly.brief()).isEqualTo("409 too_early");
         assertThat(tooEarly.raw().headers().firstValue("Retry-After")).isPresent();
-        assertThat(house.as("ann").resolve(old, "send_again").brief()).isEqualTo("409 key_too_old");
+        assertThat(fixture.as("ann").resolve(old, "send_again").brief()).isEqualTo("409 key_too_old");
     }
 
     @Test
     void provider_refund_of_another_refund_is_not_taken() {
-        String mine = house.inReview(5, "TWD");
-        String other = house.inReview(5, "TWD");
+        String mine = fixture.inReview(5, "TWD");
+        String other = fixture.inReview(5, "TWD");
         confirm("ann", mine);
 
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .resolve(other, "confirm_succeeded", ID.formatted(mine))
                         .brief())
                 .isEqualTo("409 provider_refund_id_taken");
@@ -288,14 +290,14 @@ class ReviewApiTest {
 
     @Test
     void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
-        String key = house.inReview(5000, "TWD");
-        Caller bob = house.as("bob");
+        String key = fixture.inReview(5000, "TWD");
+        Caller bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
         String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
                 .body()
                 .at("/resolutions/0/effect")
                 .asString();
-        long swapped = house.as("ann")
+        long swapped = fixture.as("ann")
                 .resolve(key, "confirm_succeeded", ID.formatted(key), "\"moved_minor\":1")
                 .id();
 
@@ -305,23 +307,23 @@ class ReviewApiTest {
         assertThat(bob.post("/operator/v1/resolutions/" + swapped + "/approve", "{}")
                         .brief())
                 .isEqualTo("400 body_invalid");
-        assertThat(house.state(key)).isEqualTo("manual_review");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
 
         assertThat(bob.approve(confirm("ann", key).id(), effect).brief()).isEqualTo("200 applied");
     }
 
     private static long resolutions(String key) {
-        return house.sql
+        return fixture.sql
                 .sql("SELECT COUNT(*) FROM review_resolutions WHERE job_id = ?")
-                .param(house.job(key))
+                .param(fixture.job(key))
                 .query(Long.class)
                 .single();
     }
 
     @Test
     void another_currency_needs_two_people_however_small_the_amount() {
-        String key = house.inReview(1, "TWD");
-        assertThat(house.as("ann")
+        String key = fixture.inReview(1, "TWD");
+        assertThat(fixture.as("ann")
                         .resolve(
                                 key,
                                 "confirm_succeeded",
@@ -334,9 +336,9 @@ class ReviewApiTest {
     @Test
     void viewer_dismisses_no_orphan() {
         String body = "{\"ids\":[999999],\"reason\":\"seen\"}";
-        assertThat(house.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
+        assertThat(fixture.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(house.as("ann").post("/operator/v1/orphans/dismiss", body).status())
+        assertThat(fixture.as("ann").post("/operator/v1/orphans/dismiss", body).status())
                 .isEqualTo(200);
     }
 }

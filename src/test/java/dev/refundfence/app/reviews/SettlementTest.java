@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Said;
+import dev.refundfence.app.reviews.Caller.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,30 +21,30 @@ class SettlementTest {
 
     private static final String PATH = "/operator/v1/settlements/ledger";
 
-    private static ReviewApiFixture house;
+    private static ReviewApiFixture fixture;
 
     @BeforeAll
     static void open() {
-        house = ReviewApiFixture.shared();
+        fixture = ReviewApiFixture.shared();
     }
 
     @Test
     void line_about_our_refund_is_kept_as_a_hint_and_reopens_its_review() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
 
-        Said taken = bring(hash(), line(1, house.providerKey(key), 900, "succeeded"));
+        Response taken = bring(hash(), line(1, fixture.providerKey(key), 900, "succeeded"));
 
         assertThat(taken.body().toString()).isEqualTo("{\"stored\":1,\"seen_before\":0,\"unmatched\":0}");
         assertThat(evidence(key)).contains("\"kind\":\"settlement\"", "\"outcome\":\"succeeded\"");
         assertThat(evidence(key)).contains("\"verified\":false", "\"unread\":true");
-        assertThat(house.state(key)).isEqualTo("ready");
+        assertThat(fixture.state(key)).isEqualTo("ready");
     }
 
     @Test
     void same_line_of_the_same_file_again_does_nothing_and_the_same_line_of_another_file_is_another() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
         String file = hash();
-        String line = line(1, house.providerKey(key), 900, "succeeded");
+        String line = line(1, fixture.providerKey(key), 900, "succeeded");
         bring(file, line);
 
         assertThat(bring(file, line).body().toString()).contains("\"stored\":0", "\"seen_before\":1");
@@ -53,18 +53,21 @@ class SettlementTest {
 
     @Test
     void line_with_another_amount_is_a_mismatch_and_never_a_success() {
-        String key = house.inReview(900, "TWD");
+        String key = fixture.inReview(900, "TWD");
 
-        bring(hash(), line(1, house.providerKey(key), 800, "succeeded"));
+        bring(hash(), line(1, fixture.providerKey(key), 800, "succeeded"));
 
         assertThat(evidence(key)).contains("\"outcome\":\"mismatch\"").doesNotContain("\"outcome\":\"succeeded\"");
     }
 
     @Test
-    void line_about_nobodys_refund_is_an_orphan() {
+    void unmatched_line_is_an_orphan() {
         assertThat(bring(hash(), line(1, "nobodys-key", 900, "returned")).body().toString())
                 .contains("\"unmatched\":1");
-        assertThat(house.as("vera").get("/operator/v1/orphans?limit=500").body().toString())
+        assertThat(fixture.as("vera")
+                        .get("/operator/v1/orphans?limit=500")
+                        .body()
+                        .toString())
                 .contains("\"kind\":\"settlement\"", "nobodys-key");
     }
 
@@ -86,7 +89,10 @@ class SettlementTest {
         String bad = "{\"provider_refund_id\":\"re_1\"," + String.join(",", line, amount, currency, status) + "}";
 
         assertThat(bring(hash(), good + "," + bad).brief()).isEqualTo("400 body_invalid");
-        assertThat(house.as("vera").get("/operator/v1/orphans?limit=500").body().toString())
+        assertThat(fixture.as("vera")
+                        .get("/operator/v1/orphans?limit=500")
+                        .body()
+                        .toString())
                 .doesNotContain("never-stored-");
     }
 
@@ -96,11 +102,11 @@ class SettlementTest {
 
         assertThat(bring("not a hash", line).brief()).isEqualTo("400 body_invalid");
         assertThat(bring(hash(), "").brief()).isEqualTo("400 body_invalid");
-        assertThat(house.as("ann")
+        assertThat(fixture.as("ann")
                         .post("/operator/v1/settlements/nobody", body(hash(), line))
                         .brief())
                 .isEqualTo("404 not_found");
-        assertThat(house.as("vera").post(PATH, body(hash(), line)).brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("vera").post(PATH, body(hash(), line)).brief()).isEqualTo("403 role_missing");
     }
 
     @Test
@@ -111,7 +117,7 @@ class SettlementTest {
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            assertThat(house.command(home, "ann", "reconcile", "ledger", file, "--json"))
+            assertThat(fixture.command(home, "ann", "reconcile", "ledger", file, "--json"))
                     .isEqualTo("{\"stored\":0,\"seen_before\":0,\"unmatched\":1}\nexit 0");
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
@@ -125,14 +131,14 @@ class SettlementTest {
                 "provider_refund_id,amount_minor,currency,status\n" + "re_unstored,5,EUR,failed\n".repeat(228)
                         + "a,5,eur,failed\na,-5,EUR,failed\na b,5,EUR,failed\na,5,EUR,failed,x\n\"a");
 
-        assertThat(house.command(home, "ann", "reconcile", "ledger", file))
+        assertThat(fixture.command(home, "ann", "reconcile", "ledger", file))
                 .contains("line 230: currency", "line 231: amount_minor", "line 232: provider_refund_id")
                 .contains("line 233: it has 5 columns", "line 234: ", "exit 2");
-        assertThat(house.command(home, "ann", "orphans")).doesNotContain("re_unstored");
+        assertThat(fixture.command(home, "ann", "orphans")).doesNotContain("re_unstored");
     }
 
-    private static Said bring(String hash, String lines) {
-        return house.as("ann").post(PATH, body(hash, lines));
+    private static Response bring(String hash, String lines) {
+        return fixture.as("ann").post(PATH, body(hash, lines));
     }
 
     private static String body(String hash, String lines) {
@@ -149,7 +155,7 @@ class SettlementTest {
     }
 
     private static String evidence(String key) {
-        return house.as("vera")
+        return fixture.as("vera")
                 .get("/operator/v1/refunds/desk-shop/" + key)
                 .body()
                 .path("evidence")

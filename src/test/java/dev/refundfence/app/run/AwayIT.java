@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Said;
+import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.services.DatabasePlace;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Progress;
@@ -70,7 +70,7 @@ class AwayIT {
         shop.takes("pay-away-2", 1500, "TWD");
         stack.database().close();
 
-        Said refused = caller.refund("away-2", "pay-away-2", 600);
+        Response refused = caller.refund("away-2", "pay-away-2", 600);
 
         assertThat(refused.brief()).isEqualTo("503 database_unavailable");
         assertThat(refused.text("detail")).startsWith("nobody knows");

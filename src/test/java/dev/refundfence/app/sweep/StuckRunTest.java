@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which runs the sweep replaces when a lease is over and nobody takes the refund over. */
+/** Which runs the sweep replaces when a lease has expired and no takeover follows. */
 @Tag("service")
 class StuckRunTest {
     private static final Duration LEASE = Duration.ofHours(1);
@@ -170,7 +170,9 @@ class StuckRunTest {
         return run;
     }
 
-    /** The real workflow, whose claim finds no room in the budget. Returns when it has reached the gate, which never answers. */
+    /**
+     * Starts the real workflow with the rate limit exhausted. Returns once it is queued at a gate that has no worker.
+     */
     private void carryToGate() {
         RefundStatus refund = new RefundStatus(
                 job,

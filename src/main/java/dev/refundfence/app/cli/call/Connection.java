@@ -73,7 +73,7 @@ public final class Connection {
     }
 
     /** Like {@link #send}, but throws {@link RefusedException} unless the response is 2xx with a JSON body. */
-    public Reply ask(Call call) {
+    public Reply sendExpectingSuccess(Call call) {
         Reply reply = send(call);
         if (reply.json().isMissingNode()) {
             throw new RefusedException(

@@ -51,7 +51,7 @@ class CheckTest {
                 .isEqualTo(1);
     }
 
-    /** Two equal partial refunds of one payment, or one that somebody copied: only its author knows. */
+    /** Either two equal partial refunds or a copied line: only the file's author knows. */
     @Test
     void line_that_repeats_another_one_is_counted() throws IOException {
         assertThat(check(HEAD + "r-1,pay-1,5,EUR,\nr-1,pay-1,5,EUR,again\nr-2,pay-1,5,EUR,\n"))
@@ -87,7 +87,7 @@ class CheckTest {
     }
 
     @Test
-    void each_fault_is_told_with_its_line_and_the_fix() throws IOException {
+    void each_fault_is_reported_with_its_line_and_the_fix() throws IOException {
         assertThat(check(HEAD + "r-1,pay-1,5,EUR\nr-2,pay-1,0,EUR,\nr-3,pay-1,5,euro,\n")
                         .faults())
                 .satisfiesExactly(
@@ -108,7 +108,7 @@ class CheckTest {
     }
 
     @Test
-    void quote_that_is_never_closed_ends_the_reading_and_not_the_memory() throws IOException {
+    void unclosed_quote_does_not_exhaust_the_memory() throws IOException {
         String rest = "r-2,pay-1,5,EUR,\n".repeat(BoundedReader.LONGEST_LINE / 10);
 
         Check check = check(HEAD + "r-1,pay-1,5,EUR,\"never closed\n" + rest);
@@ -129,7 +129,7 @@ class CheckTest {
     }
 
     @Test
-    void another_encoding_is_told_by_name() throws IOException {
+    void wrong_encoding_is_reported() throws IOException {
         Path file = Files.write(
                 folder.resolve("latin"), (HEAD + "r-1,pay-1,5,EUR,zurück\n").getBytes(StandardCharsets.ISO_8859_1));
 
@@ -141,7 +141,7 @@ class CheckTest {
     }
 
     @Test
-    void only_the_first_faults_are_told_but_all_are_counted() throws IOException {
+    void only_the_first_faults_are_shown_but_all_are_counted() throws IOException {
         Check check = check(HEAD + "r-1,pay-1,0,EUR,\n".repeat(1000));
 
         assertThat(check.faulty()).isEqualTo(1000);

@@ -60,7 +60,7 @@ class VerdictTest {
     }
 
     @Test
-    void time_to_come_again_is_told_in_seconds_or_as_a_date() {
+    void retry_after_is_read_as_seconds_or_as_a_date() {
         String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(
                 ZonedDateTime.now(ZoneOffset.UTC).plusMinutes(2));
 
