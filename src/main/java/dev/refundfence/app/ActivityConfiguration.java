@@ -16,7 +16,7 @@ import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.workflow.contract.OrderSigner;
-import dev.refundfence.workflow.contract.PaymentActivity;
+import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.signature.ClientSecrets;
 import dev.refundfence.signature.WebhookSecret;
-import dev.refundfence.workflow.contract.CallLimits;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.workflow.contract.CallLimits;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;

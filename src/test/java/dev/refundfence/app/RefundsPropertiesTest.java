@@ -6,7 +6,7 @@ import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.stripe.StripeContract;
-import dev.refundfence.workflow.contract.CallLimits;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

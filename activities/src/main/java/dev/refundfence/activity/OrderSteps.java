@@ -12,7 +12,7 @@ import dev.refundfence.workflow.contract.RefundOrders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The steps that act in a caller's name. Without its signature they change nothing. Thread-safe. */
+/** The steps that act for a caller, accept and cancel. They change nothing unless {@link OrderVerifier} passes. Thread-safe. */
 public record OrderSteps(OrderVerifier verifier, RefundIntake acceptances, Cancellations cancels) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks that an order from Temporal is its caller's: anybody in the namespace can write any scope into a payload. Thread-safe. */
+/** Verifies the signature of an order from Temporal, where any user of the namespace can claim any scope. Thread-safe. */
 public final class OrderVerifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderVerifier.class);

@@ -6,10 +6,10 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
-import dev.refundfence.workflow.contract.RegisterResult;
+import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,7 @@ public final class PaymentActivityImpl implements PaymentActivity {
     private final OrderVerifier verifier;
     private final Registrations registrations;
 
-    /** Registers what {@code verifier} lets through. */
+    /** Registers the payments that pass {@code verifier}. */
     public PaymentActivityImpl(OrderVerifier verifier, Registrations registrations) {
         this.verifier = verifier;
         this.registrations = registrations;

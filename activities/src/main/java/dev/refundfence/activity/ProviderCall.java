@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
@@ -29,28 +29,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one call of a claim: begin under the fence, call, store what was heard. No lock and no connection is held while the provider is
- * called. A receipt that cannot be stored stays in this process, which tries until the database is back. Thread-safe.
+ * Makes the one call of a claim: begin-call under the fence, call the provider, store the result. No lock or database connection
+ * is held during the call. A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
  */
 public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
     private final FencedCalls calls;
     private final Providers providers;
-    private final ProviderControls switches;
+    private final ProviderControls controls;
     private final LongSupplier nanoClock;
     private final Map<Fence, Runnable> unstored = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
-    public ProviderCall(FencedCalls calls, Providers providers, ProviderControls switches, LongSupplier nanoClock) {
+    public ProviderCall(FencedCalls calls, Providers providers, ProviderControls controls, LongSupplier nanoClock) {
         this.calls = calls;
         this.providers = providers;
-        this.switches = switches;
+        this.controls = controls;
         this.nanoClock = nanoClock;
     }
 
-    /** What this execution knows of the claim's call; null if the claim has ended. Calls nobody if begin-call throws. */
+    /** Makes the call and returns its outcome; null if the claim was superseded. If begin-call throws, no call is made. */
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
@@ -59,20 +59,20 @@ public final class ProviderCall {
             case Refused refused when refused.reason() == Reason.ALREADY_BEGUN -> new Unknown(refused.detail());
             case Refused refused -> new NotSent(refused.detail());
             case Begun(CallOrder order) -> {
-                ProviderResult reply = exchange(order, kind, started);
-                LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), reply.outcome());
+                ProviderResult result = exchange(order, kind, started);
+                LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), result.outcome());
                 unstored.put(
                         fence,
-                        () -> store(order, new CallResult(order.key(), fence, kind, reply.outcome(), reply.reply())));
+                        () -> store(order, new CallResult(order.key(), fence, kind, result.outcome(), result.reply())));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-receipt").start(() -> keepTrying(fence));
                 }
-                yield reply.outcome();
+                yield result.outcome();
             }
         };
     }
 
-    /** Stores this claim's receipt if that is still to be done. Throws while the database is away. */
+    /** Stores this claim's result unless that is already done. Throws while the database is unavailable. */
     void storeResult(Fence fence) {
         Runnable store = unstored.get(fence);
         if (store != null) {
@@ -81,7 +81,7 @@ public final class ProviderCall {
         }
     }
 
-    /** How many receipts wait for the database. They are lost if the process ends now. */
+    /** How many call results are waiting for the database. They are lost if the process ends now. */
     public int unstoredResults() {
         return unstored.size();
     }
@@ -102,18 +102,18 @@ public final class ProviderCall {
     private ProviderResult exchange(CallOrder order, NextAction kind, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
-        // After a stall an old request could overtake a takeover. This narrows that gap; nothing can close it.
+        // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
         if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
             return new ProviderResult(new NotSent("stalled_before_call"), null);
         }
         PausePoint.CALL_LEAVING.reach();
-        ProviderResult reply = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
+        ProviderResult result = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
         PausePoint.REPLY_HEARD.reach();
-        calls.made(order, kind, reply.outcome());
-        return reply;
+        calls.made(order, kind, result.outcome());
+        return result;
     }
 
-    // By the most trusted way that is open. Where there is none, the write judges what the provider has told.
+    // Uses the most trusted usable way. If there is none, the write decides from the stored evidence alone.
     private static ProviderResult lookUp(ProviderGateway gateway, CallOrder order) {
         return gateway.contract()
                 .lookup()
@@ -122,15 +122,15 @@ public final class ProviderCall {
                 .orElseGet(() -> new ProviderResult(new Unknown("nothing_to_look_up_by"), null));
     }
 
-    private void store(CallOrder order, CallResult receipt) {
+    private void store(CallOrder order, CallResult result) {
         String provider = order.provider();
-        if (calls.store(receipt) == FencedCalls.Stored.NO_REFUND) {
-            calls.storeOrphan(order, receipt);
+        if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
+            calls.storeOrphan(order, result);
         }
-        // Else a whole backlog would be refused until its time is over, and end in review.
-        if (receipt.outcome() instanceof NotSent notSent
+        // Pause the provider, or the whole backlog would be retried until its time limit and end in review.
+        if (result.outcome() instanceof NotSent notSent
                 && notSent.why().equals(NotSent.CREDENTIALS_REFUSED)
-                && switches.pauseBecause(NotSent.CREDENTIALS_REFUSED, provider)) {
+                && controls.pauseBecause(NotSent.CREDENTIALS_REFUSED, provider)) {
             LOG.error(
                     "credentials_refused: {} refuses our credentials, so sends to it are paused; mend them, then"
                             + " ./refunds resume {}",
@@ -155,7 +155,7 @@ public final class ProviderCall {
 
     private void keepTrying(Fence fence) {
         do {
-            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
         } while (!tryToStore(fence));
     }
 }

@@ -13,8 +13,8 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.RateLimitedClaims;
-import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
+import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.activity.Activity;
@@ -22,19 +22,19 @@ import io.temporal.activity.ActivityExecutionContext;
 import java.util.UUID;
 import org.slf4j.MDC;
 
-/** The steps of a refund, each one line to the class that does its work. Thread-safe. */
+/** Delegates each step of a refund to the class that implements it. Thread-safe. */
 public final class RefundActivitiesImpl implements RefundActivities {
 
     private final OrderSteps orders;
     private final ProviderCall call;
-    private final RateLimitedClaims lanes;
+    private final RateLimitedClaims claims;
     private final FencedWrites writes;
 
-    /** Hands each step to one of these. */
-    public RefundActivitiesImpl(OrderSteps orders, RateLimitedClaims lanes, ProviderCall call, FencedWrites writes) {
+    /** Takes the implementations of the steps. */
+    public RefundActivitiesImpl(OrderSteps orders, RateLimitedClaims claims, ProviderCall call, FencedWrites writes) {
         this.orders = orders;
         this.call = call;
-        this.lanes = lanes;
+        this.claims = claims;
         this.writes = writes;
     }
 
@@ -59,7 +59,7 @@ public final class RefundActivitiesImpl implements RefundActivities {
 
     @Override
     public ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return Steps.run("claim", () -> lanes.claim(key, claimId));
+        return Steps.run("claim", () -> claims.claim(key, claimId));
     }
 
     @Override
@@ -92,27 +92,27 @@ public final class RefundActivitiesImpl implements RefundActivities {
         return Steps.run("manualReview", () -> write(fence));
     }
 
-    /** The activity of that provider's gate queue. */
-    public static GateActivity gate(RateLimitedClaims lanes, String provider) {
-        return (key, claimId) -> Steps.run("claim", () -> lanes.claimAtGate(provider, key, claimId));
+    /** The activity of that provider's gate. */
+    public static GateActivity gate(RateLimitedClaims claims, String provider) {
+        return (key, claimId) -> Steps.run("claim", () -> claims.claimAtGate(provider, key, claimId));
     }
 
     @SuppressWarnings("try") // The resource only restores the log's context.
     CallReport call(Fence fence, NextAction kind) {
         try (MDC.MDCCloseable attempt =
                 MDC.putCloseable("attempt", fence.attempt().toString())) {
-            ProviderOutcome heard = call.make(fence, kind);
-            if (heard == null) {
+            ProviderOutcome outcome = call.make(fence, kind);
+            if (outcome == null) {
                 return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
             }
-            // The common case needs no look at the database.
-            boolean paid = kind == NextAction.SEND && heard instanceof ProviderOutcome.Succeeded;
-            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.outcome(heard));
+            // A successful send, the common case, needs no database read.
+            boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
+            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.outcome(outcome));
         }
     }
 
     WriteAnswer write(Fence fence) {
-        // In a transaction of its own: a superseded write would roll it back.
+        // Store the result in its own transaction, because a superseded write would roll it back.
         call.storeResult(fence);
         return writes.write(fence);
     }

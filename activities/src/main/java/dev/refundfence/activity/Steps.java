@@ -2,7 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.workflow.contract.FailureTypes;
+import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import io.temporal.activity.Activity;
 import io.temporal.failure.ApplicationFailure;
 import java.util.function.Supplier;
@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Runs one step of a refund: names the refund in every log line of it, and maps what nobody planned to Temporal's failures. Temporal
- * tries such a step again, which is safe because each step checks its fence itself.
+ * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then
+ * retries a database step, which is safe because each step checks its fence.
  */
 final class Steps {
 
@@ -20,14 +20,14 @@ final class Steps {
 
     private Steps() {}
 
-    @SuppressWarnings("try") // The resources take the words back from the log's context; nothing is read from them.
+    @SuppressWarnings("try") // The resources only restore the log context.
     static <T> T run(String step, Supplier<T> body) {
         String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();
         try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", workflowId);
                 MDC.MDCCloseable name = MDC.putCloseable("step", step)) {
-            T answer = body.get();
-            LOG.debug("{} answered {}", step, answer);
-            return answer;
+            T result = body.get();
+            LOG.debug("{} answered {}", step, result);
+            return result;
         } catch (CommitUnknownException e) {
             throw failure(FailureTypes.COMMIT_UNKNOWN, step, e);
         } catch (DatabaseFailedException e) {

@@ -1,4 +1,4 @@
-/** Thin implementations of the contract, and the one class that maps failures to Temporal. */
+/** The Temporal activities, which connect the workflow to the store and the providers. */
 @NullMarked
 package dev.refundfence.activity;
 

@@ -1,6 +1,10 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -8,29 +12,111 @@ import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds our refund among those of its payment. Pure. A payment may have been refunded twice by the same amount, by two operations or by a
- * person's hand: only the provider's id or our key tells which is ours, and never the amount.
+ * Finds our refund in a provider's list of a payment's refunds. A payment may have several refunds of the same amount, so only
+ * the provider's id or our key identifies ours.
  */
 public final class Listing {
 
-    /** A list that did not end within the requests that one look-up may make: what it did not show may be ours. */
+    /** The list did not end within the requests that one look-up may make. Our refund may be on a later page. */
     public static final ProviderOutcome TOO_LONG = new Unknown("list_too_long");
 
-    // Between the provider's clock and the database's. What is older than ours by more than this is not ours.
-    private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
+    private static final ProviderOutcome UNREADABLE = new Unknown("unreadable_answer");
+
+    // Between the provider's clock and the database's. A refund created this long before our acceptance is not ours.
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
     private Listing() {}
 
-    /** What a part of the list says for sure; empty if the rest must be seen first. */
-    public static Optional<ProviderOutcome> ours(CallOrder order, List<ListedRefund> refunds) {
+    /**
+     * One refund in the list.
+     *
+     * @param id the provider's id
+     * @param reference the merchant reference, which is our key if the refund is ours; null if it has none
+     * @param amount the requested amount
+     * @param madeAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
+     * @param outcome what it means if it is ours
+     * @param evidence what to store if it is ours; null to store the page's reply
+     */
+    public record ListedRefund(
+            String id,
+            @Nullable String reference,
+            Money amount,
+            @Nullable Instant madeAt,
+            ProviderOutcome outcome,
+            @Nullable Reply evidence) {}
+
+    /**
+     * One page of the list.
+     *
+     * @param reply what to store if our refund is not on it
+     * @param refunds null if the page or any item is unreadable, because that item may be ours
+     * @param last whether this is certainly the last page
+     * @param cursor where the next page begins; empty if unknown
+     */
+    public record Page(Reply reply, @Nullable List<ListedRefund> refunds, boolean last, Optional<String> cursor) {
+
+        /** A page that could not be parsed. */
+        public static Page unreadable(Reply reply) {
+            return new Page(reply, null, false, Optional.empty());
+        }
+    }
+
+    /**
+     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached.
+     *
+     * @param fetch requests the page after a cursor, or the first page
+     * @param parse parses the body of a reply with status 200
+     * @param onError interprets any other HTTP result
+     */
+    public static ProviderResult read(
+            CallOrder order,
+            int maxRequests,
+            Function<Optional<String>, HttpResult> fetch,
+            Function<String, Page> parse,
+            Function<HttpResult, ProviderResult> onError) {
+        List<ListedRefund> seen = new ArrayList<>();
+        Optional<String> cursor = Optional.empty();
+        Reply reply = null;
+        for (int request = 0; request < maxRequests; request++) {
+            HttpResult http = fetch.apply(cursor);
+            if (!(http instanceof Replied ok) || ok.status() != 200) {
+                return onError.apply(http);
+            }
+            Page page = parse.apply(ok.body());
+            reply = page.reply();
+            List<ListedRefund> refunds = page.refunds();
+            if (refunds == null) {
+                return new ProviderResult(UNREADABLE, reply);
+            }
+            seen.addAll(refunds);
+            Optional<ProviderOutcome> ours = ours(order, seen);
+            if (ours.isPresent()) {
+                return new ProviderResult(ours.get(), evidence(order, refunds).orElse(reply));
+            }
+            if (page.last()) {
+                return new ProviderResult(whole(order, seen), reply);
+            }
+            cursor = page.cursor();
+            if (cursor.isEmpty()) {
+                return new ProviderResult(UNREADABLE, reply);
+            }
+        }
+        return new ProviderResult(TOO_LONG, reply);
+    }
+
+    /** The outcome if this part of the list contains our refund; else empty. */
+    static Optional<ProviderOutcome> ours(CallOrder order, List<ListedRefund> refunds) {
         List<ListedRefund> ours =
-                refunds.stream().filter(refund -> isOf(order, refund)).toList();
+                refunds.stream().filter(refund -> isOurs(order, refund)).toList();
         return switch (ours.size()) {
             case 0 -> Optional.empty();
             case 1 -> Optional.of(ours.getFirst().outcome());
@@ -38,23 +124,30 @@ public final class Listing {
         };
     }
 
-    /** What the whole list says. */
-    public static ProviderOutcome whole(CallOrder order, List<ListedRefund> refunds) {
+    /** The outcome of a complete list. */
+    static ProviderOutcome whole(CallOrder order, List<ListedRefund> refunds) {
         return ours(order, refunds).orElseGet(() -> {
-            List<ListedRefund> perhapsOurs =
-                    refunds.stream().filter(couldBe(order)).toList();
-            return perhapsOurs.isEmpty() ? new NotFound("in the payment's list") : ambiguous(perhapsOurs);
+            List<ListedRefund> candidates =
+                    refunds.stream().filter(couldBeOurs(order)).toList();
+            return candidates.isEmpty() ? new NotFound("in the payment's list") : ambiguous(candidates);
         });
     }
 
-    private static boolean isOf(CallOrder order, ListedRefund refund) {
+    private static Optional<Reply> evidence(CallOrder order, List<ListedRefund> refunds) {
+        return refunds.stream()
+                .filter(refund -> isOurs(order, refund))
+                .map(ListedRefund::evidence)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    private static boolean isOurs(CallOrder order, ListedRefund refund) {
         return refund.id().equals(order.providerRefundId())
                 || order.providerKey().value().equals(refund.reference());
     }
 
-    // It names nobody's key, and it is as much as ours: whose it is cannot be told. What failed moved nothing for
-    // anybody.
-    private static Predicate<ListedRefund> couldBe(CallOrder order) {
+    // A refund of our amount without a reference may be ours. A failed one moved no money, so it does not matter.
+    private static Predicate<ListedRefund> couldBeOurs(CallOrder order) {
         return refund -> refund.reference() == null
                 && refund.amount().equals(order.amount())
                 && !(refund.outcome() instanceof Failed)
@@ -62,7 +155,7 @@ public final class Listing {
     }
 
     private static boolean isOlder(@Nullable Instant madeAt, @Nullable Instant acceptedAt) {
-        return madeAt != null && acceptedAt != null && madeAt.isBefore(acceptedAt.minus(CLOCKS_DIFFER));
+        return madeAt != null && acceptedAt != null && madeAt.isBefore(acceptedAt.minus(MAX_CLOCK_SKEW));
     }
 
     private static Ambiguous ambiguous(List<ListedRefund> refunds) {

@@ -1,35 +1,39 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderOutcome;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One provider, one exchange a call (a listing is one exchange of several requests): no retries, no redirects, no lock and no connection of ours held meanwhile. Implementations are
- * thread-safe. They never throw for what the wire does: every answer and every silence is an outcome.
+ * The adapter for one provider. To add a provider, implement this interface in a new sub-package, define its
+ * {@link ProviderContract}, and follow {@code docs/adding-a-provider.md}.
+ *
+ * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow
+ * redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
  */
 public interface ProviderGateway {
 
-    /** What this provider promises. */
+    /** What this provider guarantees. */
     ProviderContract contract();
 
     /** The merchant account, mode and region that this process is configured for. */
     String account();
 
     /**
-     * Refuses a payment's id that no order could name, with an {@link IllegalArgumentException} that tells the form. Asked when the payment is
-     * registered: later nobody could refund it.
+     * Checks a payment id at registration, so that no payment is stored that cannot be refunded. Throws an
+     * {@link IllegalArgumentException} that describes the expected format.
      */
     default void requirePaymentId(String providerPaymentId) {}
 
-    /**
-     * The request as it will be sent, without secrets, to be stored before the first send. Pure: the same order gives the same text.
-     */
+    /** Renders the request without secrets, to be stored before the first send. The same order must give the same text. */
     String render(CallOrder order);
 
     /**
-     * Whether a stored request asks for this order and nothing else. Asked before it is sent: the database's user can write that text.
-     * Override it if {@link #render} may change between two releases.
+     * Whether a stored request matches this order. Checked before sending it, because the database user can modify that text.
+     * Override this if {@link #render} may change between releases.
      */
     default boolean isRequestFor(CallOrder order, String stored) {
         return render(order).equals(stored);
@@ -39,9 +43,17 @@ public interface ProviderGateway {
     ProviderResult send(CallOrder order);
 
     /**
-     * Asks what became of the order, in that way and in no other.
+     * Looks the refund up, using only {@code way}.
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null
      */
     ProviderResult lookUp(CallOrder order, Way way);
+
+    /**
+     * The result of a send or a look-up.
+     *
+     * @param outcome the adapter's interpretation
+     * @param reply the parts of the reply to store as evidence; null if there was no reply
+     */
+    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {}
 }

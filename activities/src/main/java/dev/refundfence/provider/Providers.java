@@ -14,7 +14,7 @@ public final class Providers {
         this.byName = Map.copyOf(byName);
     }
 
-    /** The names of all of them. */
+    /** The names of all configured providers. */
     public Set<String> names() {
         return byName.keySet();
     }
@@ -24,7 +24,7 @@ public final class Providers {
         return byName.get(name);
     }
 
-    /** The provider of that name. A refund of a provider that is not configured here is a defect of the configuration. */
+    /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */
     public ProviderGateway get(String name) {
         ProviderGateway gateway = byName.get(name);
         if (gateway == null) {

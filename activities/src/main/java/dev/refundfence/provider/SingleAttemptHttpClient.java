@@ -1,32 +1,43 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.HttpResult.NotDeparted;
-import dev.refundfence.provider.HttpResult.Unanswered;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow.Subscriber;
+import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP for calls that move money: one call is at most one request, without retries and redirects, over HTTP/1.1, and it tells
- * whether the request can have left. Thread-safe; it never throws for what the wire does.
+ * An HTTP/1.1 client for calls that move money. It sends each request at most once, follows no redirects, and reports whether the
+ * request may have been sent. Thread-safe; it never throws for a network failure.
  */
 public final class SingleAttemptHttpClient {
 
-    /** Far above any answer about one refund. */
+    /** Far larger than any reply about one refund. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
-    // A longer number of seconds is no wait that anyone means, and would not fit the arithmetic either.
+    // A longer number is not a plausible wait, and could overflow.
     private static final int MAX_RETRY_AFTER_DIGITS = 9;
 
     private final HttpClient client;
@@ -35,14 +46,16 @@ public final class SingleAttemptHttpClient {
     private final int maxBodyBytes;
 
     /**
-     * @param connectTimeout until the connection stands, TLS included
-     * @param readTimeout from the request's first byte to the last byte of the answer's body
+     * A client for replies of up to {@link #MAX_BODY_BYTES}.
+     *
+     * @param connectTimeout until the connection is established, TLS included
+     * @param readTimeout from the request's first byte to the last byte of the reply's body
      */
     public SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout) {
         this(connectTimeout, readTimeout, MAX_BODY_BYTES);
     }
 
-    /** The same, for a provider whose lists are longer. {@code maxBodyBytes}: more than that is not read. */
+    /** The same with another size limit, for a provider with long lists. */
     public SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes) {
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
@@ -55,50 +68,50 @@ public final class SingleAttemptHttpClient {
     }
 
     /**
-     * Makes the request and waits for the whole answer.
+     * Sends the request and waits for the whole reply.
      *
      * @param request address and headers; method and body are set here
      * @param method the HTTP method
      * @param body what is sent; empty for none
      */
     public HttpResult exchange(HttpRequest.Builder request, String method, byte[] body) {
-        SendOnceBody departure = new SendOnceBody(body);
-        CompletableFuture<HttpResponse<byte[]>> answer = client.sendAsync(
-                request.copy().method(method, departure).build(), about -> new BoundedBody(maxBodyBytes));
+        SendOnceBody onceBody = new SendOnceBody(body);
+        CompletableFuture<HttpResponse<byte[]>> reply = client.sendAsync(
+                request.copy().method(method, onceBody).build(), about -> new BoundedBody(maxBodyBytes));
         try {
-            CompletableFuture.anyOf(answer, departure.departed()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
-            HttpResponse<byte[]> response = answer.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture.anyOf(reply, onceBody.sending()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<byte[]> response = reply.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
             String text = new String(response.body(), StandardCharsets.UTF_8);
-            return new Answered(
+            return new Replied(
                     response.statusCode(),
                     retryAfter(response),
                     text,
                     response.headers().allValues("Idempotent-Replayed").contains("true"));
         } catch (TimeoutException late) {
-            return stop(answer, departure, "connect_timeout", "read_timeout");
+            return stop(reply, onceBody, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return stop(answer, departure, "interrupted", "interrupted");
+            return stop(reply, onceBody, "interrupted", "interrupted");
         } catch (ExecutionException | CancellationException broken) {
-            return stop(answer, departure, beforeDeparture(broken.getCause()), afterDeparture(broken.getCause()));
+            return stop(reply, onceBody, codeBeforeSending(broken.getCause()), codeAfterSending(broken.getCause()));
         }
     }
 
-    /** Whether anything left is the gate's answer alone; what went wrong only gives it a name. */
-    private static HttpResult stop(CompletableFuture<?> answer, SendOnceBody departure, String before, String after) {
-        boolean nothingLeft = departure.giveUp();
-        answer.cancel(true);
-        return nothingLeft ? new NotDeparted(before) : new Unanswered(after);
+    /** Only the body's state decides whether anything was sent. The failure just selects the code. */
+    private static HttpResult stop(CompletableFuture<?> reply, SendOnceBody onceBody, String before, String after) {
+        boolean nothingSent = onceBody.giveUp();
+        reply.cancel(true);
+        return nothingSent ? new NeverSent(before) : new NoReply(after);
     }
 
-    private static String beforeDeparture(@Nullable Throwable failure) {
+    private static String codeBeforeSending(@Nullable Throwable failure) {
         if (failure instanceof HttpConnectTimeoutException) {
             return "connect_timeout";
         }
         return failure instanceof ConnectException ? "connect_refused" : "connect_failed";
     }
 
-    private static String afterDeparture(@Nullable Throwable failure) {
+    private static String codeAfterSending(@Nullable Throwable failure) {
         return failure instanceof BoundedBody.TooLarge ? "body_too_large" : "connection_lost";
     }
 
@@ -108,5 +121,121 @@ public final class SingleAttemptHttpClient {
                 && seconds.length() <= MAX_RETRY_AFTER_DIGITS
                 && seconds.chars().allMatch(c -> c >= '0' && c <= '9');
         return isNumber ? Duration.ofSeconds(Long.parseLong(seconds)) : null;
+    }
+
+    /**
+     * A request body that lets its request be sent at most once.
+     *
+     * <p>The JDK's client repeats a GET when the connection closes without a reply, and that can be disabled only for the whole
+     * process. But in every attempt it calls {@link #contentLength} after connecting and before writing the first header byte. That
+     * method succeeds only once, so a second attempt, or one that was given up, fails before it writes anything.
+     */
+    private static final class SendOnceBody implements BodyPublisher {
+
+        private enum State {
+            OPEN,
+            SENT,
+            GIVEN_UP
+        }
+
+        private final BodyPublisher body;
+        private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
+        private final CompletableFuture<Void> sending = new CompletableFuture<>();
+
+        SendOnceBody(byte[] content) {
+            this.body = content.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(content);
+        }
+
+        /** Completes just before the first byte is written. */
+        CompletableFuture<Void> sending() {
+            return sending;
+        }
+
+        /** Returns true if no byte was sent; then none will be. */
+        boolean giveUp() {
+            return state.compareAndSet(State.OPEN, State.GIVEN_UP);
+        }
+
+        @Override
+        public long contentLength() {
+            if (!state.compareAndSet(State.OPEN, State.SENT)) {
+                throw new IllegalStateException("this request is " + state.get() + ": it must not be sent (again)");
+            }
+            sending.complete(null);
+            return body.contentLength();
+        }
+
+        @Override
+        public void subscribe(Subscriber<? super ByteBuffer> subscriber) {
+            body.subscribe(subscriber);
+        }
+    }
+
+    /** Reads a reply's body, and aborts the exchange if the body exceeds a size limit. */
+    private static final class BoundedBody implements BodySubscriber<byte[]> {
+
+        /** The body was larger than allowed. */
+        static final class TooLarge extends IOException {
+
+            private static final long serialVersionUID = 1L;
+
+            TooLarge(int maxBytes) {
+                super("the answer's body has more than " + maxBytes + " bytes");
+            }
+        }
+
+        private final int maxBytes;
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
+        private @Nullable Subscription subscription;
+
+        BoundedBody(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        @Override
+        public CompletionStage<byte[]> getBody() {
+            return whole;
+        }
+
+        @Override
+        public void onSubscribe(Subscription given) {
+            subscription = given;
+            given.request(Long.MAX_VALUE);
+        }
+
+        @Override
+        public void onNext(List<ByteBuffer> buffers) {
+            for (ByteBuffer buffer : buffers) {
+                if (whole.isDone()) {
+                    return;
+                }
+                if (bytes.size() + buffer.remaining() > maxBytes) {
+                    stop();
+                    return;
+                }
+                byte[] next = new byte[buffer.remaining()];
+                buffer.get(next);
+                bytes.writeBytes(next);
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            whole.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            whole.complete(bytes.toByteArray());
+        }
+
+        private void stop() {
+            whole.completeExceptionally(new TooLarge(maxBytes));
+            if (subscription != null) {
+                // Closes the connection: the rest is not read.
+                subscription.cancel();
+            }
+        }
     }
 }

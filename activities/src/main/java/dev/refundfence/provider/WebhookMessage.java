@@ -3,22 +3,22 @@ package dev.refundfence.provider;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 
-/** A message that came to a webhook. */
+/** The result of reading an incoming webhook. */
 public sealed interface WebhookMessage {
 
     /**
-     * Not from the provider, or not from now. It is not stored: stored, it could take the place of the genuine one.
+     * The signature or its time is invalid. The message is not stored, because its id could block the genuine one.
      *
-     * @param why for the log; says nothing of what stood in it
+     * @param why for the log; contains nothing from the message
      */
     record Forged(String why) implements WebhookMessage {}
 
-    /** From the provider. */
+    /** Authentic, about a refund. */
     record Authentic(ProviderEvent event) implements WebhookMessage {}
 
-    /** From the provider, about a chargeback. */
+    /** Authentic, about a chargeback. */
     record Disputed(Dispute dispute) implements WebhookMessage {}
 
-    /** From the provider, about nothing that bears on refunds. It is not stored. */
+    /** Authentic, but irrelevant to refunds. It is not stored. */
     record Ignored() implements WebhookMessage {}
 }

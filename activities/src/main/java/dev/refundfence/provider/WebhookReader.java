@@ -3,12 +3,12 @@ package dev.refundfence.provider;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a provider sends by itself. It looks at the message alone: no database, no network. Thread-safe. */
+/** Verifies and parses a provider's webhooks, without database or network access. Thread-safe. */
 @FunctionalInterface
 public interface WebhookReader {
 
     /**
-     * What the message is. It never throws for what stands in it.
+     * Reads one webhook. Never throws for its content.
      *
      * @param headers by name in lower case
      * @param body the raw bytes, which is what is signed

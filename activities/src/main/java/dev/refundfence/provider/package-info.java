@@ -1,4 +1,4 @@
-/** What a provider is to us: a gateway for one exchange at a time, and the registry of those that are configured. */
+/** The interface that a provider's adapter implements, and the HTTP and matching code that adapters share. */
 @NullMarked
 package dev.refundfence.provider;
 

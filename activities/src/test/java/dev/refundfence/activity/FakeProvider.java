@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;

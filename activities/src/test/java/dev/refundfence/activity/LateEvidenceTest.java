@@ -3,7 +3,7 @@ package dev.refundfence.activity;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome;

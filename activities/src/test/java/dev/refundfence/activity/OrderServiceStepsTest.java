@@ -2,7 +2,7 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ledger.LedgerPayment;
+import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
@@ -10,12 +10,12 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RegisterResult;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestActivityEnvironment;
 import io.temporal.testing.TestEnvironmentOptions;

@@ -4,7 +4,7 @@ import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
@@ -12,8 +12,8 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.workflow.contract.FailureTypes;
 import dev.refundfence.workflow.contract.RefundActivities;
+import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.failure.ActivityFailure;

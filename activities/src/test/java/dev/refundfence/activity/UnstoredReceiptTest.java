@@ -5,7 +5,7 @@ import static dev.refundfence.refund.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome.NotSent;

@@ -2,6 +2,7 @@ package dev.refundfence.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.Listing.ListedRefund;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
@@ -65,7 +66,7 @@ class ListingTest {
 
     @Test
     void what_failed_moved_nothing_for_anybody() {
-        ListedRefund failed = new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"));
+        ListedRefund failed = new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null);
         assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
     }
 
@@ -91,11 +92,11 @@ class ListingTest {
     }
 
     private static ListedRefund named(String id, String reference) {
-        return new ListedRefund(id, reference, AMOUNT, null, new Succeeded(id));
+        return new ListedRefund(id, reference, AMOUNT, null, new Succeeded(id), null);
     }
 
     private static ListedRefund madeAt(@Nullable Instant madeAt, String id, long minor) {
-        return new ListedRefund(id, null, new Money(minor, "EUR"), madeAt, new Succeeded(id));
+        return new ListedRefund(id, null, new Money(minor, "EUR"), madeAt, new Succeeded(id), null);
     }
 
     private static ListedRefund nameless(String id, long minor) {

@@ -5,6 +5,7 @@ import static dev.refundfence.provider.RawServer.hangingAfter;
 import static dev.refundfence.provider.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderSpeech.Tells;
 import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.refund.BeginAnswer.CallOrder;

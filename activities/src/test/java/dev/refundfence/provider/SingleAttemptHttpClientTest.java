@@ -7,9 +7,9 @@ import static dev.refundfence.provider.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.HttpResult.NotDeparted;
-import dev.refundfence.provider.HttpResult.Unanswered;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -51,7 +51,7 @@ class SingleAttemptHttpClientTest {
         HttpResult answer = call(new SingleAttemptHttpClient(LONG, LONG), server.address(), method);
         server.close();
 
-        assertThat(answer).isEqualTo(new Unanswered("connection_lost"));
+        assertThat(answer).isEqualTo(new NoReply("connection_lost"));
         assertThat(server.requests()).hasSize(1);
     }
 
@@ -64,7 +64,7 @@ class SingleAttemptHttpClientTest {
         HttpResult answer = call(wire, server.address(), method);
         server.close();
 
-        assertThat(answer).isEqualTo(new Unanswered("connection_lost"));
+        assertThat(answer).isEqualTo(new NoReply("connection_lost"));
         assertThat(server.requests()).hasSize(2);
     }
 
@@ -102,7 +102,7 @@ class SingleAttemptHttpClientTest {
 
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        Answered.class, heard -> assertThat(heard.status()).isEqualTo(307));
+                        Replied.class, heard -> assertThat(heard.status()).isEqualTo(307));
         assertThat(server.requests()).hasSize(1);
     }
 
@@ -113,7 +113,7 @@ class SingleAttemptHttpClientTest {
             nobody = URI.create("http://127.0.0.1:" + taken.getLocalPort());
         }
 
-        assertThat(read(nobody)).isEqualTo(new NotDeparted("connect_refused"));
+        assertThat(read(nobody)).isEqualTo(new NeverSent("connect_refused"));
     }
 
     @Test
@@ -130,7 +130,7 @@ class SingleAttemptHttpClientTest {
 
             HttpResult answer = call(new SingleAttemptHttpClient(SHORT, LONG), address, "POST");
 
-            assertThat(answer).isEqualTo(new NotDeparted("connect_timeout"));
+            assertThat(answer).isEqualTo(new NeverSent("connect_timeout"));
             for (Socket socket : queue) {
                 socket.close();
             }
@@ -147,7 +147,7 @@ class SingleAttemptHttpClientTest {
 
     @Test
     void an_unknown_host_never_departed() {
-        assertThat(read(URI.create("http://no-such-host.invalid"))).isInstanceOf(NotDeparted.class);
+        assertThat(read(URI.create("http://no-such-host.invalid"))).isInstanceOf(NeverSent.class);
     }
 
     @ParameterizedTest
@@ -155,7 +155,7 @@ class SingleAttemptHttpClientTest {
             strings = {"", "HTTP/1.1 200 OK\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nonly the beginning"})
     void the_whole_exchange_is_bounded_by_the_read_timeout(String beginning) throws Exception {
         try (RawServer server = new RawServer(hangingAfter(beginning))) {
-            assertThat(read(server.address())).isEqualTo(new Unanswered("read_timeout"));
+            assertThat(read(server.address())).isEqualTo(new NoReply("read_timeout"));
             assertThat(server.requests()).hasSize(1);
         }
     }
@@ -166,7 +166,7 @@ class SingleAttemptHttpClientTest {
     void half_an_answer_is_no_answer(String half) throws Exception {
         try (RawServer server = new RawServer(saying(half))) {
             assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST"))
-                    .isEqualTo(new Unanswered("connection_lost"));
+                    .isEqualTo(new NoReply("connection_lost"));
             assertThat(server.requests()).hasSize(1);
         }
     }
@@ -176,7 +176,7 @@ class SingleAttemptHttpClientTest {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES + 1);
         try (RawServer server = new RawServer(answering(200, large))) {
             assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
-                    .isEqualTo(new Unanswered("body_too_large"));
+                    .isEqualTo(new NoReply("body_too_large"));
         }
     }
 
@@ -190,7 +190,7 @@ class SingleAttemptHttpClientTest {
         };
         try (RawServer server = new RawServer(endless)) {
             assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
-                    .isEqualTo(new Unanswered("body_too_large"));
+                    .isEqualTo(new NoReply("body_too_large"));
         }
     }
 
@@ -200,7 +200,7 @@ class SingleAttemptHttpClientTest {
         try (RawServer server = new RawServer(answering(200, large))) {
             assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
                     .isInstanceOfSatisfying(
-                            Answered.class, heard -> assertThat(heard.body()).isEqualTo(large));
+                            Replied.class, heard -> assertThat(heard.body()).isEqualTo(large));
         }
     }
 
@@ -210,7 +210,7 @@ class SingleAttemptHttpClientTest {
         try (RawServer server = new RawServer(answering(429, "", "Retry-After: " + header))) {
             assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST"))
                     .isInstanceOfSatisfying(
-                            Answered.class,
+                            Replied.class,
                             heard -> assertThat(heard.retryAfter()).isNull());
         }
     }
@@ -222,7 +222,7 @@ class SingleAttemptHttpClientTest {
             HttpResult answer = call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST");
 
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(answer).isIn(new NotDeparted("interrupted"), new Unanswered("interrupted"));
+            assertThat(answer).isIn(new NeverSent("interrupted"), new NoReply("interrupted"));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.refundfence.app.Problems;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.provider.ledger.LedgerGateway;
-import dev.refundfence.provider.ledger.LedgerPayment;
+import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;

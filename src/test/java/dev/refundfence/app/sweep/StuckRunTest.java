@@ -14,7 +14,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.workflow.RefundWorkflowImpl;
-import dev.refundfence.workflow.contract.GateActivity;
+import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.TaskQueues;

@@ -2,28 +2,27 @@ package dev.refundfence.refund;
 
 import java.time.Instant;
 
-/** What acceptance answers. The same request gets the same answer for ever. */
+/** The result of accepting a refund request. Once a request is stored, repeating it gives an equivalent result. */
 public sealed interface AcceptAnswer {
 
-    /** Stored and reserved by this very request, {@code at} the database's time. */
+    /** This request stored the refund and reserved its amount. {@code at} is database time. */
     record Accepted(RefundStatus refund, String providerKey, Instant at) implements AcceptAnswer {}
 
-    /** The same request was stored before; this is how it stands now. */
+    /** The same request was stored before; {@code refund} is its current status. */
     record AlreadyAccepted(RefundStatus refund) implements AcceptAnswer {}
 
     /**
-     * Refused. Whether the refusal is stored with the refund is the code's own fact.
+     * Refused. {@link RefusalCode#isStored} says whether the refusal is stored.
      *
-     * @param code why
-     * @param message for people; names the field and the fix
+     * @param message names the field and the fix
      */
     record Refused(RefusalCode code, String message) implements AcceptAnswer {}
 
     /**
-     * The key is taken by a request with another meaning. Nothing was stored.
+     * The key was already used for a different request. Nothing was stored.
      *
-     * @param storedHash the meaning that the key has
-     * @param givenHash the meaning that was asked for
+     * @param storedHash the {@link RefundRequest#hash} of the stored request
+     * @param givenHash the hash of this request
      */
     record Conflict(String storedHash, String givenHash) implements AcceptAnswer {}
 }

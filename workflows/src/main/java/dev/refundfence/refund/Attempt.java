@@ -1,14 +1,14 @@
 package dev.refundfence.refund;
 
 /**
- * The fencing token of one claim: it is raised under the job's row lock, only ever grows, is never reused and never shown to a
- * provider. It is not Temporal's activity attempt and not a run id.
+ * The fencing token of one claim. It is incremented under the job's row lock, never reused and never sent to a provider. It is
+ * unrelated to Temporal's activity attempt and run id.
  *
  * @param number 0 before the first claim
  */
 public record Attempt(long number) implements Comparable<Attempt> {
 
-    /** Refuses a negative number: no claim ever lowered an attempt. */
+    /** Refuses a negative number. */
     public Attempt {
         if (number < 0) {
             throw new IllegalArgumentException("attempt must not be negative: " + number);

@@ -3,40 +3,36 @@ package dev.refundfence.refund;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How long to wait when trying again may help: twice as long each time, up to a bound. There is no random part: the provider's gate
- * already spreads what becomes due together.
- */
+/** Capped exponential backoff. There is no jitter, because the provider's gate already spreads refunds that are due together. */
 public final class Backoff {
 
-    // A lost packet or a restart of the provider is over in about this time.
+    // About as long as a lost packet or a provider's restart takes.
     static final Duration FIRST = Duration.ofSeconds(1);
 
-    // Long enough that an outage of hours costs a refund a dozen calls an hour, short enough that nobody waits long
-    // after it.
+    // A dozen calls an hour per refund during a long outage, and a short wait after it.
     static final Duration LONGEST = Duration.ofMinutes(5);
 
-    /** The longest Retry-After that is obeyed: a provider must not make us forget a refund. */
+    /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
     public static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
 
-    // 2^9 seconds are past LONGEST already; more doublings would only overflow one day.
+    // 2^9 seconds already exceed LONGEST; more doublings could overflow.
     private static final int MOST_DOUBLINGS = 9;
 
     private Backoff() {}
 
-    /** The wait after the {@code tries}-th try in vain; the first is 1. */
+    /** The wait after {@code tries} failed tries, counted from 1. */
     static Duration after(int tries) {
         int doublings = Math.clamp(tries - 1L, 0, MOST_DOUBLINGS);
         return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
     }
 
-    /** The same, lengthened to what the provider asked for, which may be null. */
+    /** The same, but at least the provider's {@code retryAfter}, if there is one. */
     static Duration after(int tries, @Nullable Duration retryAfter) {
         Duration own = after(tries);
         return retryAfter == null ? own : longer(own, shorter(retryAfter, LONGEST_ASKED_FOR));
     }
 
-    /** As long again as it has lasted, an hour at most: for what another try is less and less likely to change. */
+    /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
     static Duration asLongAgain(Duration passed) {
         return longer(FIRST, shorter(passed, LONGEST_ASKED_FOR));
     }

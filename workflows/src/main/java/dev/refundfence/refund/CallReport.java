@@ -1,13 +1,13 @@
 package dev.refundfence.refund;
 
 /**
- * How a call ended. It only chooses the name of the next step, which judges again from the database.
+ * What a call activity returns to the workflow. It only selects the name of the next step, which decides again from the database.
  *
- * @param heard the provider's answer, for operators
+ * @param heard the call's outcome as text, for operators
  */
 public record CallReport(Verdict verdict, String heard) {
 
-    /** What the write would do now. */
+    /** What the write would decide now. */
     public enum Verdict {
         /** Book the refund, or leave a closed one as it is. */
         COMPLETE,
@@ -15,12 +15,12 @@ public record CallReport(Verdict verdict, String heard) {
         RESCHEDULE,
         /** Book that no money moved, or that it came back. */
         FAIL,
-        /** Ask a person. */
+        /** Open a review. */
         MANUAL_REVIEW,
         /** Nothing: the claim has ended. */
         SUPERSEDED;
 
-        /** Of a decision about an open refund. */
+        /** For a decision about an open refund. */
         public static Verdict of(Decision decision) {
             return switch (decision) {
                 case Decision.Complete c -> COMPLETE;
@@ -30,9 +30,9 @@ public record CallReport(Verdict verdict, String heard) {
             };
         }
 
-        /** Of a decision about a closed refund. */
-        public static Verdict of(VerifyDecision end) {
-            return switch (end) {
+        /** For a decision about a closed refund. */
+        public static Verdict of(VerifyDecision decision) {
+            return switch (decision) {
                 case VerifyDecision.Refuted r -> COMPLETE;
                 case VerifyDecision.Unconfirmed u -> RESCHEDULE;
                 case VerifyDecision.Returned b -> FAIL;

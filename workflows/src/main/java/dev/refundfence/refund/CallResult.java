@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * How one call ended.
  *
- * @param key the refund; by name, because a row number can mean another refund after a restore
- * @param fence the claim that heard it
- * @param kind which exchange: a send or a look-up
- * @param outcome what the adapter made of it
- * @param reply the provider's words; null if there were none, as after a time-out
+ * @param key the refund; not its row id, which can belong to another refund after a database restore
+ * @param fence the claim that made the call
+ * @param kind a send or a look-up
+ * @param outcome the adapter's interpretation
+ * @param reply the provider's reply; null if there was none, as after a time-out
  */
 public record CallResult(
         RefundKey key,
@@ -19,13 +19,13 @@ public record CallResult(
         @Nullable Reply reply) {
 
     /**
-     * The words of an answer, as far as it had them.
+     * The parts of a provider's reply that are stored as evidence.
      *
-     * @param statusWord the provider's own word or HTTP status
+     * @param statusWord the provider's status, or the HTTP status
      * @param amount what the provider says it refunded; null if it does not say
-     * @param payload the answer itself, without secrets and personal data, cut to a bounded size
-     * @param providerRefundId the refund that it shows, also if that is not as ordered; null if none
-     * @param bankReference by which the customer's bank finds that refund, such as an ARN; null if it does not say
+     * @param payload the body without secrets and personal data, truncated
+     * @param providerRefundId the refund in the reply, even if it does not match our order; null if none
+     * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
      */
     public record Reply(
             String statusWord,
@@ -33,7 +33,7 @@ public record CallResult(
             String payload,
             @Nullable String providerRefundId,
             @Nullable String bankReference) {
-        /** Of an answer that names no refund beyond its outcome. */
+        /** A reply without a refund id or bank reference. */
         public Reply(String statusWord, @Nullable Money amount, String payload) {
             this(statusWord, amount, payload, null, null);
         }

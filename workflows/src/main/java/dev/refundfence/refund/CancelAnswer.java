@@ -2,24 +2,24 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 
-/** What a cancel answers. */
+/** The result of cancelling a refund. */
 public sealed interface CancelAnswer {
 
-    /** Nothing was ever sent and nothing will be; the amount is free again. Also the answer to a cancel that is repeated. */
+    /** Nothing was sent or will be, and the amount is released. A repeated cancel gets this result too. */
     record Cancelled(RefundStatus status) implements CancelAnswer {}
 
-    /** A send was begun once, whatever came of it: the refund takes its course. */
+    /** Too late: a send has begun, whatever its outcome. */
     record AlreadyBegun(RefundStatus status) implements CancelAnswer {}
 
-    /** A claim holds it, or a person has it. Look again after {@code retryAfter}; zero: at once. */
+    /** The refund is claimed or in review. Try again after {@code retryAfter}; zero means at once. */
     record InProgress(Duration retryAfter) implements CancelAnswer {}
 
-    /** It ended otherwise before. */
+    /** The refund is already closed in another state. */
     record Closed(RefundStatus status) implements CancelAnswer {}
 
-    /** This caller has no refund of that key. */
+    /** This caller has no refund with that key. */
     record NotFound() implements CancelAnswer {}
 
-    /** It came through Temporal without its caller's signature. */
+    /** The request came through Temporal without a valid signature. */
     record SignatureInvalid() implements CancelAnswer {}
 }

@@ -6,41 +6,41 @@ import java.util.Locale;
 public enum Cause {
     /** Acceptance stored the refund and reserved its amount. */
     ACCEPTED,
-    /** Acceptance stored the refusal: circumstances did not allow the refund. */
+    /** Acceptance stored a refusal. */
     REFUSED,
-    /** A holder took a refund that was due. */
+    /** A worker claimed a refund that was due. */
     CLAIMED,
-    /** A holder took over a refund whose lease was over. */
+    /** A worker took over a refund whose lease had expired. */
     TAKEN_OVER,
-    /** The provider said that the money moved, and the books say it too. */
+    /** The provider confirmed the refund, and it was booked. */
     COMPLETED,
-    /** The holder has nothing more to do now. */
+    /** The holder released the refund until its next call is due. */
     RESCHEDULED,
-    /** The provider said definitely that no money moved and none will. */
+    /** The provider confirmed that no money moved and none will. */
     FAILED,
-    /** Neither the provider nor the rules can decide: a person must. */
+    /** The rules cannot decide, so an operator must. */
     REVIEW,
-    /** The caller took the refund back before any send was begun. */
+    /** The caller cancelled the refund before any send began. */
     CANCELLED,
-    /** New evidence bears on the question of a review: the machine asks once more. */
+    /** New evidence arrived during a review, so the refund is looked up again. */
     REOPENED,
-    /** A person wants the provider to be asked once more. */
+    /** An operator requested another look-up. */
     LOOK_UP_AGAIN,
-    /** A person wants the refund to be ordered once more, under the same key. */
+    /** An operator requested another send, with the same key. */
     SEND_AGAIN,
-    /** A person saw proof that the money moved. */
+    /** An operator has proof that the money moved. */
     CONFIRM_SUCCEEDED,
-    /** A person saw proof that no money moved and none will. */
+    /** An operator has proof that no money moved and none will. */
     CONFIRM_NOTHING_MOVED,
-    /** A booked success bounced: the money came back. */
+    /** The money came back after a booked success. */
     RETURNED;
 
-    /** The word that is stored, logged and shown. */
+    /** The stored value. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The cause of a stored word. Refuses an unknown one with an {@link IllegalArgumentException}. */
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static Cause of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

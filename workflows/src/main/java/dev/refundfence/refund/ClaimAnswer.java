@@ -4,10 +4,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a claim answers.
+ * The result of a claim.
  *
- * @param refund where it stands now; null only for {@code NOT_FOUND}
- * @param fence to be shown before the call and to the write; null unless {@code CLAIMED}
+ * @param refund the current status; null only for {@code NOT_FOUND}
+ * @param fence required by begin-call and by the write; null unless {@code CLAIMED}
  */
 public record ClaimAnswer(
         Result result,
@@ -26,16 +26,16 @@ public record ClaimAnswer(
         NOT_DUE,
         /** Sends to the provider are paused, or this process is configured for another account. */
         PAUSED,
-        /** A call is due and the provider's budget has no room: wait at its gate. */
+        /** A call is due, but the provider's rate limit is reached: wait at its gate. */
         NEEDS_GATE,
-        /** A person must decide. */
+        /** An operator must decide. */
         IN_REVIEW,
         /** Nothing is left to do. */
         CLOSED,
         /** This database has no such refund. */
         NOT_FOUND;
 
-        /** The word that is counted and logged. */
+        /** The value in logs and metrics. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -3,7 +3,7 @@ package dev.refundfence.refund;
 import java.util.List;
 
 /**
- * What a provider tells of a chargeback.
+ * A chargeback reported by a provider.
  *
  * @param id the provider's id of the dispute, at most 255 characters
  * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters

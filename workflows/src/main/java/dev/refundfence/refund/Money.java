@@ -9,23 +9,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An amount in integer minor units. There is no floating point anywhere: what cannot be expressed exactly is refused, never
- * rounded.
+ * An amount in integer minor units. An amount that cannot be expressed exactly is refused, never rounded.
  *
- * @param minor minor units (cents for EUR, yen for JPY), of any sign; rules about signs belong to those who use the amount
+ * @param minor minor units (cents for EUR, yen for JPY); the sign is not checked here
  * @param currency upper-case ISO 4217 code that the JDK knows
  */
 public record Money(long minor, String currency) {
 
-    /** The largest amount that any surface accepts: far above a believable refund, far below overflow when many are added. */
+    /** The largest amount that any API accepts: far above a real refund, and small enough that sums do not overflow. */
     public static final long MAX_MINOR = 1_000_000_000_000_000L;
 
     private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
 
-    // The JDK's list also has withdrawn currencies, metals, funds and test codes; none of them is a country's.
-    // Venezuela has two valid codes, and the JDK names only one.
+    // The JDK also lists withdrawn currencies, metals, funds and test codes, so only countries' currencies are taken.
+    // Venezuela
+    // has two valid codes, and the JDK names only one.
     private static final Set<String> IN_USE = Stream.concat(
                     Stream.of("VES"),
                     Stream.of(Locale.getISOCountries())
@@ -46,12 +46,12 @@ public record Money(long minor, String currency) {
         return CURRENCIES.contains(code);
     }
 
-    /** Whether a country pays in it today. This changes over time: not for workflow code, nor for what is already stored. */
+    /** Whether a country uses this currency today. That changes over time, so do not use it in workflow code or on stored data. */
     public static boolean isInUse(String code) {
         return IN_USE.contains(code);
     }
 
-    /** For people: {@code 15.00 TWD}, by ISO 4217's number of decimals. Providers may count otherwise; see their contracts. */
+    /** For display: {@code 15.00 TWD}, with ISO 4217's number of decimals. A provider's contract may use another number. */
     @Override
     public String toString() {
         int decimals = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());

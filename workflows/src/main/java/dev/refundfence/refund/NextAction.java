@@ -2,19 +2,19 @@ package dev.refundfence.refund;
 
 import java.util.Locale;
 
-/** What the next claim of a refund is for: one exchange with the provider. */
+/** The kind of call that a refund's next claim makes. */
 public enum NextAction {
-    /** Order the refund at the provider. */
+    /** Send the refund to the provider. */
     SEND,
-    /** Ask the provider what became of an order that may have been carried out. */
+    /** Look the refund up at the provider. */
     RECONCILE;
 
-    /** The word that is stored, logged and shown. */
+    /** The stored value. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The action of a stored word. Refuses an unknown one with an {@link IllegalArgumentException}. */
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static NextAction of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -3,21 +3,21 @@ package dev.refundfence.refund;
 import java.util.regex.Pattern;
 
 /**
- * The business identity of one refund decision, chosen when the refund was decided and stored before the first call. It never
- * changes and never carries an attempt, a time or a session: two different keys are two refunds.
+ * The caller's idempotency key for one refund, created when the refund is decided and stored before the first request. It must
+ * not contain an attempt, a time or a session: two different keys are two refunds.
  *
- * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not
- *     {@code .} or {@code ..} alone; compared byte for byte ({@code A} and {@code a} are two keys)
+ * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not {@code .} or {@code ..} alone; compared byte for
+ *     byte ({@code A} and {@code a} are two keys)
  */
 public record OperationKey(String value) {
 
-    /** What a key must be, for messages. */
+    /** The format of a key, for error messages. */
     public static final String RULE = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
 
-    // A dot or two alone would be a step in a path: such a refund could never be looked up over HTTP.
+    // "." and ".." are path segments, so such a refund could not be read over HTTP.
     private static final Pattern FORM = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._:@-]{1,128}");
 
-    /** Refuses a malformed key with an {@link IllegalArgumentException} that says what a key looks like. */
+    /** Throws {@link IllegalArgumentException} for a malformed key. */
     public OperationKey {
         if (!isValid(value)) {
             throw new IllegalArgumentException(

@@ -3,7 +3,7 @@ package dev.refundfence.refund;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** Text for operators. Nothing decides from these words, so that they may change at any time. */
+/** Text for operators. No logic depends on it, so the wording may change. */
 public final class OperatorText {
 
     // Temporal takes at most 400 bytes for a summary.
@@ -12,7 +12,7 @@ public final class OperatorText {
 
     private OperatorText() {}
 
-    /** One line of plain ASCII, cut where Temporal would refuse it: the provider's words may be anything. */
+    /** One line of printable ASCII, truncated to fit a Temporal summary. Safe for any text from a provider. */
     public static String line(String text) {
         String plain = NOT_PLAIN.matcher(text).replaceAll("?");
         return plain.length() <= LONGEST_LINE ? plain : plain.substring(0, LONGEST_LINE) + "...";
@@ -30,7 +30,7 @@ public final class OperatorText {
         return time.toHours() == 0 ? minutes : time.toHours() + " h " + minutes;
     }
 
-    /** What a provider answered. */
+    /** Describes a call's outcome. */
     public static String outcome(ProviderOutcome outcome) {
         return line(
                 switch (outcome) {
@@ -46,7 +46,7 @@ public final class OperatorText {
                 });
     }
 
-    /** What was decided about an open refund. */
+    /** Describes a decision about an open refund. */
     public static String decision(Decision decision) {
         return line(
                 switch (decision) {
@@ -60,10 +60,10 @@ public final class OperatorText {
                 });
     }
 
-    /** What became of evidence against a closed refund. */
-    public static String decision(VerifyDecision end) {
+    /** Describes a decision about a closed refund. */
+    public static String decision(VerifyDecision decision) {
         return line(
-                switch (end) {
+                switch (decision) {
                     case VerifyDecision.Returned b -> "returned: " + b.code();
                     case VerifyDecision.Confirmed c -> "the money moved after all: a person books it";
                     case VerifyDecision.Unconfirmed u -> "not confirmed, look again in " + time(u.after());

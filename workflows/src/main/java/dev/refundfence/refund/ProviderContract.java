@@ -4,23 +4,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * What a provider promises, as data. Where its documentation is silent the contract says the safe thing: no key life, no resend, a
- * not-found proves nothing, an accepted request may execute for an hour. Each part refuses impossible promises with an
- * {@link IllegalArgumentException} that names the field as {@code refunds.providers.<name>.contract.*} does.
+ * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
  *
- * @param key what the provider makes of our key
- * @param lookup how a refund can be found again
- * @param timeLimits how long what may take
- * @param wire timeouts and rate
- * @param terms what an event, a success and an amount are worth
+ * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
+ * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code LedgerContract},
+ * {@code StripeContract} and {@code docs/provider-contracts.md}.
+ *
+ * @param key how the provider treats our idempotency key
+ * @param lookup how a refund can be looked up
+ * @param timeLimits how often and how long a pending or unknown refund is looked up
+ * @param wire HTTP time-outs and the rate limit
+ * @param terms webhooks, returns and amounts
  */
 public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
 
     /**
-     * What is assumed of a provider whose documentation says nothing: no key, no look-up, an hour in flight, events that are only hints,
-     * successes that may always bounce, full refunds only.
+     * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, an hour in flight,
+     * webhooks are only hints, a refund may be returned at any time, full refunds only.
      */
     public static final ProviderContract SILENT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
@@ -33,45 +36,45 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
             new Terms(false, Terms.FOR_EVER, false, Map.of()));
 
-    /** The same provider, which says this about our key. */
+    /** A copy with this key promise. */
     public ProviderContract with(KeyPromise promised) {
         return new ProviderContract(promised, lookup, timeLimits, wire, terms);
     }
 
-    /** The same provider, which says this about look-ups. */
+    /** A copy with this look-up promise. */
     public ProviderContract with(LookupPromise promised) {
         return new ProviderContract(key, promised, timeLimits, wire, terms);
     }
 
-    /** The same provider, with which we have this timeLimits. */
+    /** A copy with these time limits. */
     public ProviderContract with(TimeLimits promised) {
         return new ProviderContract(key, lookup, promised, wire, terms);
     }
 
-    /** The same provider, called like this. */
+    /** A copy with these time-outs and this rate limit. */
     public ProviderContract with(Wire promised) {
         return new ProviderContract(key, lookup, timeLimits, promised, terms);
     }
 
-    /** The same provider, on these terms. */
+    /** A copy with these terms. */
     public ProviderContract with(Terms promised) {
         return new ProviderContract(key, lookup, timeLimits, wire, promised);
     }
 
-    /** What sending the same key with the same parameters again means. */
+    /** What the provider does when it receives the same key and parameters again. */
     public enum Resend {
-        /** The stored answer comes again, refusals included. */
+        /** It replays its stored reply, refusals included. */
         REPLAYS_EVERY_ANSWER,
-        /** The stored answer of an accepted request comes again; a refused one is judged anew. */
+        /** It replays the reply to an accepted request, and evaluates a refused request again. */
         REPLAYS_ACCEPTED,
-        /** What had failed is executed again. */
+        /** It executes a failed refund again. */
         EXECUTES_FAILED_AGAIN,
-        /** It takes our key and promises nothing about it: a resend may be a second refund. */
+        /** It takes our key but guarantees nothing: a resend may be a second refund. */
         NO_PROMISE,
         /** It takes no key: every request is another refund. */
         NO_KEY;
 
-        /** Whether a resend under a key that is still remembered cannot become a second refund. */
+        /** Whether a resend within the key's life cannot become a second refund. */
         public boolean isAllowed() {
             return switch (this) {
                 case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
@@ -79,12 +82,12 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             };
         }
 
-        /** Whether one refusal speaks for every request under its key. Then it is final, whatever its cause. */
+        /** Whether one refusal applies to every request with that key. Such a refusal is final, whatever its cause. */
         public boolean storesRefusals() {
             return this == REPLAYS_EVERY_ANSWER;
         }
 
-        /** Whether a refund that ended as failed stays so, although another request with the same key may still arrive. */
+        /** Whether a failed refund stays failed even if another request with the same key arrives. */
         public boolean leavesFailedAlone() {
             return switch (this) {
                 case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED -> true;
@@ -93,9 +96,9 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         }
     }
 
-    /** Of what characters a key may be made. */
+    /** The characters allowed in a key. */
     public enum Alphabet {
-        /** Lower-case letters and digits; what else a provider takes is not needed. */
+        /** Lower-case letters and digits. */
         LETTERS_AND_DIGITS(ProviderKey.MIN_LENGTH),
         /** A UUID and nothing else. */
         UUID(ProviderKey.UUID_LENGTH);
@@ -108,16 +111,16 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     }
 
     /**
-     * What the provider makes of our key.
+     * How the provider treats our idempotency key.
      *
-     * @param alphabet of what it may be made
-     * @param length how many characters it takes, at least {@link ProviderKey#MIN_LENGTH}
-     * @param life how long it is remembered; zero when nobody says
-     * @param resend what the same key means while it is remembered
+     * @param alphabet the allowed characters
+     * @param length the maximum length, at least {@link ProviderKey#MIN_LENGTH}
+     * @param life how long the provider keeps the key; zero if undocumented
+     * @param resend what a repeated key does within that time
      */
     public record KeyPromise(Alphabet alphabet, int length, Duration life, Resend resend) {
 
-        /** Refuses a key that is too short to be unique, a negative life, and the life of a key that is not taken. */
+        /** Refuses a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
         public KeyPromise {
             ContractValidation.atLeast("key-length", length, alphabet.shortest);
             ContractValidation.notNegative("key-life", life);
@@ -126,7 +129,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             }
         }
 
-        /** The key of a refund at this provider, in the form that it takes. */
+        /** The refund's key in this provider's format. */
         public ProviderKey keyOf(RefundKey refund) {
             return switch (alphabet) {
                 case LETTERS_AND_DIGITS -> ProviderKey.of(refund, length);
@@ -135,29 +138,29 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         }
     }
 
-    /** By what a refund can be looked up. */
+    /** A way to look a refund up. */
     public enum Way {
-        /** By the provider's own id of the refund, once it told us. */
+        /** By the provider's refund id, once it is known. */
         PROVIDER_ID,
         /** By our key, which the provider keeps as its reference. */
         MERCHANT_REFERENCE,
-        /** By listing the refunds of the payment; only our key in them tells ours from another's. */
+        /** By listing the payment's refunds, and finding our key or the known refund id among them. */
         LIST_BY_PAYMENT
     }
 
     /**
-     * How a refund can be found again.
+     * How a refund can be looked up.
      *
-     * @param ways by what, the most trusted first; empty if nothing can be asked
+     * @param ways the most trusted first; empty if the provider has no look-up
      * @param visibilityDelay how long until a refund shows in look-ups
-     * @param notFoundTimes how many not-founds mean anything, at least 1
-     * @param notFoundSpan over what time they must be spread
-     * @param maxRequests how many requests one look-up may make, at least 1
+     * @param notFoundTimes how many not-founds confirm that a refund is absent, at least 1
+     * @param notFoundSpan the minimum time between the first and the last of them
+     * @param maxRequests how many HTTP requests one look-up may make, at least 1
      */
     public record LookupPromise(
             List<Way> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
 
-        /** Takes a copy. Refuses negative times, and numbers below one: a not-found that nobody heard must never count as one. */
+        /** Copies the list. Refuses negative times and counts below one: absence must never be confirmed without a look-up. */
         public LookupPromise {
             ways = List.copyOf(ways);
             ContractValidation.eachOnce("lookup-ways", ways);
@@ -167,38 +170,39 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             ContractValidation.atLeast("max-requests-per-lookup", maxRequests, 1);
         }
 
-        /** Nothing can be asked, so there is nothing to wait for before asking. */
+        /** For a provider without a look-up. */
         public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
 
-        /** These ways, and nothing else promised: a refund may stay invisible for as long as it may be in flight. */
+        /** These ways with the safe defaults: a refund may stay invisible for an hour. */
         public static LookupPromise by(Way... ways) {
             return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
         }
 
-        /** The most trusted way that is open; empty if there is none. {@code idKnown}: whether the provider told its id. */
+        /** The most trusted usable way; empty if there is none. {@code idKnown}: whether we have the provider's refund id. */
         public Optional<Way> way(boolean idKnown) {
             return ways.stream()
                     .filter(way -> idKnown || way != Way.PROVIDER_ID)
                     .findFirst();
         }
 
-        /** Whether a refund can be found whose id the provider never told, as after a lost reply: only then not-founds mean anything. */
+        /** Whether a refund can be found without the provider's id, as after a lost reply. Otherwise a not-found means nothing. */
         public boolean findsWithoutId() {
             return way(false).isPresent();
         }
     }
 
     /**
-     * How long what may take.
+     * How often and how long a refund is tried before it goes to review. {@link RefundPolicy} applies these limits.
      *
-     * @param maxInFlight the longest time after which an accepted request may still execute; unknown is one hour
-     * @param polling delays between look-ups of a pending refund; the last repeats; not empty, none of them zero
-     * @param pendingFor the budget of a pending refund
-     * @param unknownFor the budget of an unknown outcome, and of a provider out of reach
+     * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
+     * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
+     * @param pendingFor how long a pending refund is polled, from its first send
+     * @param unknownFor how long an unknown outcome is polled (with {@link Backoff}, from the first send), and how long an
+     *     unreachable provider is retried
      */
     public record TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
 
-        /** Takes a copy. Refuses negative times, and a schedule that would ask without a pause. */
+        /** Copies the list. Refuses negative times and a polling delay of zero. */
         public TimeLimits {
             polling = List.copyOf(polling);
             ContractValidation.notNegative("max-in-flight", maxInFlight);
@@ -208,22 +212,22 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
             ContractValidation.notNegative("unknown-for", unknownFor);
         }
 
-        /** How long to wait before the next look-up of a pending refund after so many look-ups of it. */
+        /** The wait before the next look-up of a pending refund that has had {@code lookUps} look-ups. */
         Duration pollAfter(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
     }
 
     /**
-     * Timeouts and rate.
+     * HTTP time-outs and the rate limit.
      *
-     * @param connect to connect
-     * @param read to hear the whole answer of one request
-     * @param callsPerSecond the budget: sends and look-ups together
+     * @param connect the time-out for connecting
+     * @param read the time-out for the whole reply to one request
+     * @param callsPerSecond the rate limit for sends and look-ups together
      */
     public record Wire(Duration connect, Duration read, double callsPerSecond) {
 
-        /** Refuses what would mean for ever or never: a timeout or a rate that is not above zero. */
+        /** Refuses a time-out or a rate that is not positive. */
         public Wire {
             ContractValidation.positive("connect-timeout", connect);
             ContractValidation.positive("read-timeout", read);
@@ -232,9 +236,9 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     }
 
     /**
-     * What an event, a success and an amount are worth.
+     * The provider's terms for webhooks, returns and amounts.
      *
-     * @param webhookIsProof whether an authentic event alone is proof; otherwise it is a hint that a look-up must confirm
+     * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
      * @param mayReturnFor how long after a success the money may still come back; zero: never
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
@@ -242,10 +246,10 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     public record Terms(
             boolean webhookIsProof, Duration mayReturnFor, boolean partial, Map<String, Integer> exponents) {
 
-        /** Nobody says when a success is final. */
+        /** For a provider that does not say when a success is final. */
         public static final Duration FOR_EVER = ContractValidation.LONGEST;
 
-        /** Takes a copy. Refuses a negative time, and what is no currency or no exponent of one. */
+        /** Copies the map. Refuses a negative time, an unknown currency and an exponent out of range. */
         public Terms {
             exponents = Map.copyOf(exponents);
             ContractValidation.notNegative("may-bounce-for", mayReturnFor);
@@ -253,11 +257,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         }
     }
 
-    /** Between begin-call and the request's first byte at most this passes, or nothing is sent. */
+    /** The longest delay between begin-call and the request's first byte. After a longer one nothing is sent. */
     public static final Duration SLACK = Duration.ofSeconds(2);
 
     /**
-     * The longest that one exchange of this kind can take: what is left of a lease must cover it.
+     * The longest that one call can take. The remaining lease must cover it.
      *
      * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
      */
@@ -265,7 +269,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         return wire.connect().plus(wire.read()).multipliedBy(requests);
     }
 
-    /** How long before the end of the key's life a resend must have begun, so that it still arrives inside it. */
+    /** How long before the key expires a resend must begin, so that it arrives in time. */
     public Duration margin() {
         return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
     }
@@ -273,5 +277,75 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     /** How long after the first send a resend may still begin; zero or less means never. */
     public Duration resendWindow() {
         return key.resend().isAllowed() ? key.life().minus(margin()) : Duration.ZERO;
+    }
+
+    /** Validates a contract's fields. Each message names the field by its configuration key. */
+    private static final class ContractValidation {
+
+        // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
+        // unit.
+        static final Duration LONGEST = Duration.ofDays(36_500);
+
+        // ISO 4217 has at most four decimals, and no known provider uses more.
+        private static final int MOST_DECIMALS = 4;
+
+        private ContractValidation() {}
+
+        static void notNegative(String field, Duration value) {
+            if (value.isNegative() || value.compareTo(LONGEST) > 0) {
+                throw invalid(field, "must be from 0s to " + LONGEST.toDays() + "d", value);
+            }
+        }
+
+        static void positive(String field, Duration value) {
+            notNegative(field, value);
+            if (value.isZero()) {
+                throw invalid(field, "must be longer than zero", value);
+            }
+        }
+
+        static void zero(String field, Duration value) {
+            if (!value.isZero()) {
+                throw invalid(field, "must be zero where no key is taken", value);
+            }
+        }
+
+        static void eachOnce(String field, List<?> value) {
+            if (Set.copyOf(value).size() < value.size()) {
+                throw invalid(field, "must name each way once", value);
+            }
+        }
+
+        static void notEmpty(String field, List<Duration> value) {
+            if (value.isEmpty()) {
+                throw invalid(field, "must have at least one delay", value);
+            }
+        }
+
+        static void atLeast(String field, int value, int least) {
+            if (value < least) {
+                throw invalid(field, "must be at least " + least, value);
+            }
+        }
+
+        static void rate(String field, double value) {
+            // Written so that NaN is refused too.
+            if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
+                throw invalid(field, "must be a number above zero", value);
+            }
+        }
+
+        static void exponent(String currency, int decimals) {
+            if (!Money.isCurrency(currency)) {
+                throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
+            }
+            if (decimals < 0 || decimals > MOST_DECIMALS) {
+                throw invalid("exponents." + currency, "must be from 0 to " + MOST_DECIMALS, decimals);
+            }
+        }
+
+        private static IllegalArgumentException invalid(String field, String rule, Object value) {
+            return new IllegalArgumentException("contract." + field + " " + rule + ", not " + value);
+        }
     }
 }

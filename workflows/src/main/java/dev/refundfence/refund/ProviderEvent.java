@@ -6,19 +6,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider told by itself, and is known to come from it.
+ * An authenticated webhook, or a settlement line, about a refund.
  *
- * @param id the provider's id of this event, the same in every repetition
- * @param about which refund it speaks of
- * @param meaning what it says about the refund that was ordered so; pure
- * @param reply its words
+ * @param id the provider's event id, the same in every redelivery
+ * @param about the refund that it refers to
+ * @param meaning a pure function from our order to the outcome that the event reports
+ * @param reply the parts that are stored as evidence
  */
 public record ProviderEvent(String id, About about, Function<CallOrder, ProviderOutcome> meaning, Reply reply) {
 
-    /** The meaning of an event that says that a refund changed, and not how. */
+    /** The outcome of an event that reports a change without saying what changed. */
     public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
 
-    /** An event of that meaning: only a look-up can tell more, also of a refund that is booked. */
+    /** An event with the outcome {@link #CHANGED}. It calls for a look-up, even of a booked refund. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
                 id, new About(null, providerRefundId), order -> CHANGED, new Reply(CHANGED.why(), null, "{}"));
@@ -30,7 +30,7 @@ public record ProviderEvent(String id, About about, Function<CallOrder, Provider
     }
 
     /**
-     * Which refund an event speaks of, as far as it says.
+     * The refund that an event refers to.
      *
      * @param providerKey our key; null if it names none
      * @param providerRefundId the provider's id; null if it names none
@@ -38,7 +38,7 @@ public record ProviderEvent(String id, About about, Function<CallOrder, Provider
     public record About(
             @Nullable String providerKey, @Nullable String providerRefundId) {
 
-        /** It names no refund. */
+        /** For an event that names no refund. */
         public static final About NONE = new About(null, null);
     }
 }

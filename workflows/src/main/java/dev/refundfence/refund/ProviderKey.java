@@ -5,19 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * What a provider gets as idempotency key and merchant reference. It is made once, at acceptance, then stored and never recomputed,
- * so that a later change of this rule cannot rename a refund that is under way. It holds no attempt, time, session or sequence:
- * every send of one refund carries the same key.
+ * The idempotency key and merchant reference that a provider receives. Every send of a refund carries the same key. It is
+ * computed at acceptance and stored, so that changing the algorithm cannot affect a refund in progress.
  *
- * @param value lower-case base32 of SHA-256 over scope, NUL and operation key, cut to the contract's length; or a UUID made of the same
+ * @param value lower-case base32 of SHA-256 over scope, NUL and operation key, cut to the contract's length; or a UUID made of
+ *     the same
  */
 public record ProviderKey(String value) {
 
-    // RFC 4648 base32, lower case: letters and digits that every provider's alphabet has.
+    // RFC 4648 base32 in lower case, which every provider accepts.
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
-    private static final int BITS_A_CHARACTER = 5;
+    private static final int BITS_PER_CHARACTER = 5;
 
-    /** 80 bits: with fewer, two refunds of a large shop could meet by chance. */
+    /** 80 bits: with fewer, two refunds of a large shop could collide. */
     public static final int MIN_LENGTH = 16;
 
     /** 256 bits: the whole digest. */
@@ -26,7 +26,7 @@ public record ProviderKey(String value) {
     /** A UUID in its usual form. */
     public static final int UUID_LENGTH = 36;
 
-    /** It becomes part of addresses: anything but {@code a-z 0-9 -} is refused with an {@link IllegalArgumentException}. */
+    /** The key is used in URLs, so anything but {@code a-z 0-9 -} throws {@link IllegalArgumentException}. */
     public ProviderKey {
         if (!value.matches("[a-z0-9-]+")) {
             throw new IllegalArgumentException("provider_key must be of a-z 0-9 -");
@@ -67,13 +67,13 @@ public record ProviderKey(String value) {
         for (byte next : bytes) {
             held = ((held << Byte.SIZE) | Byte.toUnsignedInt(next)) & 0xFFFF;
             bits += Byte.SIZE;
-            while (bits >= BITS_A_CHARACTER) {
-                bits -= BITS_A_CHARACTER;
+            while (bits >= BITS_PER_CHARACTER) {
+                bits -= BITS_PER_CHARACTER;
                 text.append(ALPHABET.charAt((held >>> bits) & 31));
             }
         }
         if (bits > 0) {
-            text.append(ALPHABET.charAt((held << (BITS_A_CHARACTER - bits)) & 31));
+            text.append(ALPHABET.charAt((held << (BITS_PER_CHARACTER - bits)) & 31));
         }
         return text.toString();
     }

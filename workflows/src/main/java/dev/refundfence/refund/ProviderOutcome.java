@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one exchange with a provider taught us. An adapter turns every answer, and every silence, into exactly one of these. */
+/** What one call says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
 public sealed interface ProviderOutcome {
 
-    /** The word that is stored ({@code heard}, {@code outcome}), logged and counted. */
+    /** The value in logs, metrics and the columns {@code heard} and {@code outcome}. */
     default String word() {
         return switch (this) {
             case Succeeded s -> "succeeded";
@@ -39,24 +39,24 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** The refund is done; amount, currency and payment in the answer equal the order's. */
+    /** The refund is done, and the reply's amount, currency and payment match the order. */
     record Succeeded(String providerRefundId) implements ProviderOutcome {}
 
     /** Accepted and not done yet. The id is null where the provider gives none before it is done. */
     record Pending(@Nullable String providerRefundId, String reason) implements ProviderOutcome {}
 
-    /** Our refund, known by its id or our key, ended without moving money, or its money came back. */
+    /** Our refund, identified by its id or our key, ended without moving money or was returned. */
     record Failed(String providerRefundId, String code) implements ProviderOutcome {}
 
-    /** This very request is definitely refused: it moved nothing and will move nothing. It says nothing about other requests. */
+    /** The provider declined this request, which will never move money. This says nothing about other requests. */
     record Declined(String code) implements ProviderOutcome {
         private static final String REPLAYED = " (replayed)";
 
         /**
-         * A refusal whose cause can be fixed. Only the code is stored, so it begins with the reason's word.
+         * A refusal whose cause can be fixed. Only the code is stored, so the reason is encoded as its prefix.
          *
          * @param reason {@code insufficient_balance} or {@code refused_for_now}
-         * @param replayed whether the provider only repeated its stored answer to an earlier request
+         * @param replayed whether the provider replayed its stored reply to an earlier request
          */
         public static Declined temporary(ReviewReason reason, String code, boolean replayed) {
             return new Declined(
@@ -75,19 +75,19 @@ public sealed interface ProviderOutcome {
         }
     }
 
-    /** The request surely never reached the provider. {@code retryAfter}: the wait that the provider asked for; null if none. */
+    /** The request certainly did not reach the provider. {@code retryAfter}: the wait that the provider asked for; null if none. */
     record NotSent(String why, @Nullable Duration retryAfter) implements ProviderOutcome {
 
-        /** The provider refuses who we say we are: nothing else will be taken either, until a person mends it. */
+        /** The provider rejects our credentials, so every call fails until an operator fixes them. */
         public static final String CREDENTIALS_REFUSED = "credentials_refused";
 
-        /** Never reached the provider, which asked for no particular wait. */
+        /** Without a Retry-After. */
         public NotSent(String why) {
             this(why, null);
         }
     }
 
-    /** A look-up found nothing. Not a proof: the provider may only not show it yet. {@code how}: which look-up was made. */
+    /** A look-up found nothing. This is not proof: the refund may not be visible yet. {@code how}: the kind of look-up. */
     record NotFound(String how) implements ProviderOutcome {}
 
     /** A look-up found several refunds, or one that could be another operation's, or an id that another job owns. */
@@ -99,9 +99,9 @@ public sealed interface ProviderOutcome {
         }
     }
 
-    /** An answer about our refund whose amount, currency or payment is not ours. */
+    /** A reply about our refund with a different amount, currency or payment. */
     record Mismatch(String what) implements ProviderOutcome {}
 
-    /** Anything else: a time-out, a cut connection, an unreadable body, a word that the adapter does not know. Not a failure. */
+    /** Anything else: a time-out, a lost connection, an unreadable body, an unknown status. The money may have moved. */
     record Unknown(String why) implements ProviderOutcome {}
 }

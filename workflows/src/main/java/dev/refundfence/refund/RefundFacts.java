@@ -10,13 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules may know of a refund besides the outcome on which they decide. All times are the database's.
+ * The history of a refund, as {@link RefundPolicy} needs it. All times are database time.
  *
- * @param action what the deciding claim was for
- * @param firstSentAt when the first send was begun; null if none ever was
- * @param calls all claims of this refund, oldest first, the deciding one last, each as its row says when the decision is made: what
- *     the deciding claim's call heard is in its row by then
- * @param switchedAt when sends to the provider were last paused or resumed; null if they never were
+ * @param action what the current claim is for
+ * @param firstSentAt when the first send began; null if none has
+ * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
+ * @param switchedAt when sends to the provider were last paused or resumed; null if never
  */
 public record RefundFacts(
         NextAction action,
@@ -29,27 +28,27 @@ public record RefundFacts(
         calls = List.copyOf(calls);
     }
 
-    /** The sends that were begun and are not known never to have reached the provider, oldest first. */
+    /** The sends that may have reached the provider, oldest first. */
     public List<Call> openSends() {
         return calls.stream().filter(Call::isOpenSend).toList();
     }
 
-    /** When the latest send was begun, whatever came of it; empty if none ever was. */
+    /** When the latest send began, whatever its outcome; empty if none has. */
     public Optional<Instant> lastSendBegunAt() {
         return begunSends().map(Call::begun).max(Comparator.naturalOrder());
     }
 
-    /** Whether the deciding claim is a look-up that was begun after {@code time} and answered that our refund failed. */
-    public boolean isFailureToldAfter(Instant time) {
+    /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
+    public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty() && calls.getLast().isFailureBegunAfter(time);
     }
 
-    /** Whether a send of this refund was refused by the provider. */
+    /** Whether the provider declined any send of this refund. */
     public boolean hasDeclinedSend() {
         return begunSends().anyMatch(Call::isDeclined);
     }
 
-    /** Whether a send reached the provider, and each that can have was refused: then nothing moved and nothing will. */
+    /** Whether there are open sends and all were declined, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
         return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
     }
@@ -60,7 +59,7 @@ public record RefundFacts(
                 .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());
     }
 
-    /** Whether a send at {@code now} could be a second refund, because the provider may have forgotten the key when it arrives. */
+    /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
     public boolean isKeyTooOld(ProviderContract contract, Instant now) {
         return hasSendInDoubt(contract)
                 && firstSentAt != null
@@ -86,17 +85,17 @@ public record RefundFacts(
                 .count();
     }
 
-    /** The claims since the last one whose request may have left: the provider was out of reach for as long. Oldest first. */
+    /** The latest consecutive claims that did not reach the provider, oldest first. */
     public List<Call> trailingUnsent() {
         return trailing(Call::isUnsent);
     }
 
-    /** The look-ups since the last one that told anything of the refund, those that did not find it among them. Oldest first. */
-    public List<Call> trailingFruitless() {
-        return trailing(call -> call.kind() == NextAction.RECONCILE && call.isFruitless());
+    /** The latest consecutive look-ups that returned no refund, oldest first. */
+    public List<Call> trailingInconclusive() {
+        return trailing(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
     }
 
-    /** Since when the provider has had to do with it: the first send, or the first claim where no send was ever begun. */
+    /** The time of the first send, or of the first claim if no send has begun. */
     public Optional<Instant> underWaySince() {
         return Optional.ofNullable(firstSentAt)
                 .or(() -> calls.stream().findFirst().map(Call::claimedAt));
@@ -119,13 +118,11 @@ public record RefundFacts(
     }
 
     /**
-     * One claim and its exchange.
+     * One claim and its call.
      *
-     * @param attempt the claim
-     * @param kind what it was for
-     * @param claimedAt when it was given
-     * @param calledAt when its call was begun; null if none was
-     * @param outcome the word of the outcome; null if the call's own execution never told
+     * @param kind a send or a look-up
+     * @param calledAt when its call began; null if it did not
+     * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
      */
     public record Call(
             Attempt attempt,
@@ -138,25 +135,25 @@ public record RefundFacts(
         private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
         private static final String FAILED = new ProviderOutcome.Failed("", "").word();
         private static final String DECLINED = new ProviderOutcome.Declined("").word();
-        private static final Set<String> FRUITLESS =
+        private static final Set<String> INCONCLUSIVE =
                 Set.of(new ProviderOutcome.Unknown("").word(), NOT_FOUND, NOT_SENT);
 
-        /** Whether this send was begun and is not known never to have reached the provider. */
+        /** Whether this is a send that may have reached the provider. */
         public boolean isOpenSend() {
             return kind == NextAction.SEND && !isUnsent();
         }
 
-        /** Whether nothing of this claim can have reached the provider: no call was begun, or its own execution told so. */
+        /** Whether this claim certainly did not reach the provider: no call began, or its outcome is {@code not_sent}. */
         public boolean isUnsent() {
             return calledAt == null || NOT_SENT.equals(outcome);
         }
 
-        /** Whether the provider refused this call. */
+        /** Whether the provider declined this call. */
         public boolean isDeclined() {
             return DECLINED.equals(outcome);
         }
 
-        /** Whether this was a look-up that was begun after {@code time} and found nothing. */
+        /** Whether this is a look-up that began after {@code time} and found nothing. */
         boolean isNotFoundBegunAfter(Instant time) {
             return kind == NextAction.RECONCILE
                     && NOT_FOUND.equals(outcome)
@@ -168,11 +165,11 @@ public record RefundFacts(
             return kind == NextAction.RECONCILE && FAILED.equals(outcome) && calledAt != null && calledAt.isAfter(time);
         }
 
-        private boolean isFruitless() {
-            return outcome == null || FRUITLESS.contains(outcome);
+        private boolean isInconclusive() {
+            return outcome == null || INCONCLUSIVE.contains(outcome);
         }
 
-        /** Of a call that was begun: when. */
+        /** When the call began, or else when it was claimed. */
         Instant begun() {
             return calledAt == null ? claimedAt : calledAt;
         }

@@ -1,11 +1,6 @@
 package dev.refundfence.refund;
 
-/**
- * The whole name of a refund: who asked, and under which key. Unique for ever.
- *
- * @param scope the caller
- * @param operationKey the caller's key
- */
+/** The permanent, unique identity of a refund: the caller's scope and its operation key. */
 public record RefundKey(Scope scope, OperationKey operationKey) {
 
     @Override

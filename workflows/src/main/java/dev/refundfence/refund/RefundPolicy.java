@@ -5,6 +5,7 @@ import dev.refundfence.refund.Decision.Fail;
 import dev.refundfence.refund.Decision.Reschedule;
 import dev.refundfence.refund.Decision.Review;
 import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.refund.ProviderContract.LookupPromise;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -16,36 +17,39 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done with a running refund, for every outcome: one pure table. Whatever it cannot decide goes to a person, never to
- * {@code fail} and never to another send. It runs under the row's lock, in the transaction that writes its decision.
+ * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the transaction
+ * that writes its decision. A case that it cannot decide goes to review, never to {@code fail} or another send.
+ *
+ * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since
+ * the first send: one day for the shipped providers. {@code docs/refund-policy.md} lists every rule.
  */
 public final class RefundPolicy {
 
-    // Begin-call answers this word where the payment is disputed, and it arrives here as the cause of a NotSent.
+    // Begin-call refuses a disputed payment with this code, which arrives here as the cause of a NotSent.
     private static final String DISPUTED = BeginAnswer.Reason.DISPUTED.word();
 
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
-    private final AbsenceCheck notFounds;
+    private final AbsenceCheck absence;
 
     private RefundPolicy(RefundFacts facts, ProviderContract contract, Instant now) {
         this.facts = facts;
         this.contract = contract;
         this.now = now;
-        this.notFounds = new AbsenceCheck(facts, contract.lookup());
+        this.absence = new AbsenceCheck(facts, contract.lookup());
     }
 
     /**
-     * The decision on {@code outcome}. The same arguments give the same decision; it never throws.
+     * Decides on {@code outcome}. Never throws.
      *
-     * @param facts what the rows say, the deciding claim included
-     * @param outcome what all the evidence amounts to
-     * @param contract what the provider promises
-     * @param now the database's time
+     * @param facts the refund's history, including the current claim
+     * @param outcome the combined result of all evidence
+     * @param now database time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         return new RefundPolicy(facts, contract, now).decideOn(outcome);
@@ -53,7 +57,7 @@ public final class RefundPolicy {
 
     private Decision decideOn(ProviderOutcome outcome) {
         return switch (outcome) {
-            // The money moved, as ordered: nothing that is still open can make that untrue.
+            // A matching success is final, even if other sends are open.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
             case Pending pending -> onPending(pending);
             case Failed failed -> onFailed(failed);
@@ -61,82 +65,84 @@ public final class RefundPolicy {
             case NotSent notSent -> onNotSent(notSent);
             case Unknown unknown -> onUnknown(unknown);
             case NotFound notFound -> onNotFound(notFound);
-            // Which of them is ours is not to be guessed: booking the wrong one would pay this refund never or twice.
+            // Booking the wrong candidate could pay this refund twice or not at all.
             case Ambiguous ambiguous ->
                 review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
-            // Something moved or will move, but not what was ordered: only a person can say what to book.
+            // Money moved or will move, but not as ordered: an operator must decide what to book.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as ordered: " + mismatch.what());
         };
     }
 
     private Decision onPending(Pending pending) {
-        String words = "pending at the provider: " + pending.reason();
-        Why why = new Why(words, pending.providerRefundId());
-        // A provider that accepted keeps its own time, so its own budget counts, from the first send on.
-        if (isUsedUp(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+        String text = "pending at the provider: " + pending.reason();
+        Why why = new Why(text, pending.providerRefundId());
+        // A pending refund has its own time limit, counted from the first send.
+        if (hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
         return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollAfter(facts.lookUps()), why);
     }
 
     private Decision onFailed(Failed failed) {
-        // One open send is the one that failed. With a second one under way, a provider that executes again what had
-        // failed may still pay on its arrival; so wait until it can no longer arrive.
+        // With one open send, that send failed. With several, a provider that executes failed refunds again may still
+        // pay when
+        // another arrives, so wait until none can arrive any more.
         boolean another = facts.openSends().size() > 1;
-        if (!another || contract.key().resend().leavesFailedAlone() || isFailureToldAfterLanding()) {
+        if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
             return new Fail(failed.code());
         }
-        String words = "failed (" + failed.code() + "), but another send may have arrived since";
+        String text = "failed (" + failed.code() + "), but another send may have arrived since";
         if (isUnknownForTooLong()) {
-            return review(ReviewReason.OUTCOME_UNKNOWN, words);
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return reconcile(Backoff.longer(untilLastSendHasLanded(), fruitlessBackoff()), words);
+        return reconcile(Backoff.longer(remainingInFlight(), lookUpBackoff()), text);
     }
 
     private Decision onDeclined(Declined declined) {
-        // A refusal speaks for one request. It speaks for the refund if no other request can have arrived, or if an
-        // earlier one would have left an answer under the key, which would have come again instead of this refusal.
-        String words = "declined (" + declined.code() + ")";
+        // A refusal applies to one request. It applies to the whole refund if no other request can have been executed,
+        // or if the
+        // provider stores refusals: it would then have replayed an earlier request's reply instead.
+        String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
         if (!facts.everySendWasDeclined()) {
-            return onDeclinedAfterUnknown(words);
+            return onDeclinedAfterUnknown(text);
         }
         Optional<ReviewReason> temporary = declined.temporaryReason();
         if (temporary.isEmpty()) {
             return new Fail(declined.code());
         }
-        // A person ordered this send, and the provider has not looked at it yet.
+        // An operator requested this send, and the provider replayed its old refusal without evaluating it.
         if (declined.replayed()
                 && facts.action() == NextAction.SEND
-                && !isUsedUp(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+                && !hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Reschedule(
                     NextAction.SEND,
                     Backoff.asLongAgain(sinceFirstSend()),
-                    Why.because(words + "; sent again until the provider has forgotten its old answer"));
+                    Why.because(text + "; sent again until the provider has forgotten its old answer"));
         }
-        return review(temporary.get(), words + "; nothing moved; resolve with send_again when the cause is fixed");
+        return review(temporary.get(), text + "; nothing moved; resolve with send_again when the cause is fixed");
     }
 
-    private Decision onDeclinedAfterUnknown(String heard) {
-        String words = heard + ", but another send may have been carried out";
-        // From the send that is in doubt: a refusal may have come days before it.
+    private Decision onDeclinedAfterUnknown(String refusal) {
+        String text = refusal + ", but another send may have been carried out";
+        // Count from the send that is in doubt: an earlier refusal may be days old.
         Optional<Instant> since = facts.openSends().stream()
                 .filter(send -> !send.isDeclined())
                 .findFirst()
                 .map(RefundFacts.Call::begun)
                 .or(facts::underWaySince);
-        // The refusal says that this key should not be sent again, so a not-found leads to a person here and never to a
+        // After a refusal the key must not be sent again, so a confirmed not-found leads to review and never to a
         // resend.
-        if (notFounds.areConfirmed() || isUsedUp(contract.timeLimits().unknownFor(), since)) {
-            return review(ReviewReason.DECLINED_AFTER_UNKNOWN, words);
+        if (absence.isConfirmed() || hasExpired(contract.timeLimits().unknownFor(), since)) {
+            return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
         }
         Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
-            case RECONCILE -> Backoff.longer(notFounds.untilNext(now), fruitlessBackoff());
+            case RECONCILE -> Backoff.longer(absence.untilNext(now), lookUpBackoff());
         };
-        return reconcile(wait, words);
+        return reconcile(wait, text);
     }
 
     private Decision onNotSent(NotSent notSent) {
@@ -144,33 +150,31 @@ public final class RefundPolicy {
         if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
             return new Review(ReviewReason.REQUEST_ALTERED, why);
         }
-        // Counted from the first claim that got nowhere, not from the first send: an outage that begins late has its
-        // whole budget.
+        // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
         Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
-        if (isUsedUp(contract.timeLimits().unknownFor(), since.map(this::orSwitched))) {
+        if (hasExpired(contract.timeLimits().unknownFor(), since.map(this::restartedByPause))) {
             return new Review(reasonOfNotSent(notSent), why);
         }
         Duration wait = Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
         return new Reschedule(sameAction(), wait, why);
     }
 
-    /** While sends are paused nobody tries to reach the provider, so that a pause uses up none of the time for trying. */
-    private Instant orSwitched(Instant since) {
+    /** Restarts a time limit at the latest pause or resume, because nothing is sent during a pause. */
+    private Instant restartedByPause(Instant since) {
         Instant switched = facts.switchedAt();
         return switched != null && switched.isAfter(since) ? switched : since;
     }
 
     private ReviewReason reasonOfNotSent(NotSent notSent) {
         if (!facts.openSends().isEmpty() && !facts.everySendWasDeclined()) {
-            // That this try did not leave says nothing about an earlier one.
+            // This call was not sent, but an earlier send may have been executed.
             return ReviewReason.OUTCOME_UNKNOWN;
         }
         return notSent.why().equals(DISPUTED) ? ReviewReason.PAYMENT_DISPUTED : ReviewReason.PROVIDER_UNREACHABLE;
     }
 
     private NextAction sameAction() {
-        // A resend that did not leave may be tried again only as long as it may begin at all; a key that has grown too
-        // old while the provider was away leaves nothing but to ask.
+        // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
@@ -179,81 +183,81 @@ public final class RefundPolicy {
 
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
-            // Asked too early, a look-up finds nothing even where the money moved.
+            // A look-up before the visibility delay finds nothing even if the money moved.
             case SEND -> reconcile(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
-            case RECONCILE -> onUnanswered("the look-up did not tell: " + unknown.why());
+            case RECONCILE -> onInconclusiveLookUp("the look-up did not tell: " + unknown.why());
         };
     }
 
-    private Decision onUnanswered(String words) {
+    private Decision onInconclusiveLookUp(String text) {
         if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
-            // There is nothing to ask with and nothing to ask about.
+            // No send is open, and the provider has no look-up that could confirm it.
             return sendNow();
         }
         if (facts.hasDeclinedSend()) {
-            // The refusal was heard before; until a look-up tells more, it stays what this refund is about.
-            return onDeclinedAfterUnknown(words);
+            // An earlier refusal still applies until a look-up finds the refund.
+            return onDeclinedAfterUnknown(text);
         }
         if (isUnknownForTooLong()) {
-            return review(ReviewReason.OUTCOME_UNKNOWN, words);
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return reconcile(fruitlessBackoff(), words);
+        return reconcile(lookUpBackoff(), text);
     }
 
     private Decision onNotFound(NotFound notFound) {
-        String words = "the provider knows nothing of it (" + notFound.how() + ")";
+        String text = "the provider knows nothing of it (" + notFound.how() + ")";
         if (facts.openSends().isEmpty()) {
             return sendNow();
         }
         if (!contract.lookup().findsWithoutId()) {
-            // Who cannot look cannot find nothing.
-            return onUnanswered(words);
+            // Without a look-up that can find this refund, a not-found means nothing.
+            return onInconclusiveLookUp(text);
         }
         if (facts.hasDeclinedSend()) {
             return onDeclinedAfterUnknown("declined");
         }
-        if (!notFounds.areConfirmed()) {
-            // The provider may only not show it yet, and a resend on that ground is how money moves twice.
-            return reconcile(notFounds.untilNext(now), words + "; too early or too few look-ups to mean anything");
+        if (!absence.isConfirmed()) {
+            // The refund may not be visible yet, and a resend now could pay twice.
+            return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
         }
-        // Not there, as far as look-ups can tell. Only the provider's promise about the key makes another send
-        // harmless.
-        return isResendAllowedNow() ? resend(words) : review(ReviewReason.NO_RESEND_GUARANTEE, words);
+        // Absence is confirmed, but only the provider's guarantee about the key makes a resend safe.
+        return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
-    /** For a refund of which no send can have left: under the deciding fence no older copy can begin any more. */
+    /** For a refund without an open send. The current fence keeps older claims from beginning one. */
     private Decision sendNow() {
-        String words = "no send can have reached the provider";
-        // A claim that never gets as far as its call is taken over, looked up and sent anew. The first time that is
-        // chance; a round that goes on must have pauses and an end, or it would be a storm that nobody sees.
-        if (isUsedUp(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::orSwitched))) {
-            return review(ReviewReason.PROVIDER_UNREACHABLE, words + "; sent again and again in vain");
+        String text = "no send can have reached the provider";
+        // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
+        // backoff and a
+        // time limit, or it would loop unnoticed.
+        if (hasExpired(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::restartedByPause))) {
+            return review(ReviewReason.PROVIDER_UNREACHABLE, text + "; sent again and again in vain");
         }
-        int inVain = facts.sendsSinceFirstLookUp();
-        Duration wait = inVain == 0 ? Duration.ZERO : Backoff.after(inVain);
-        return new Reschedule(NextAction.SEND, wait, Why.because(words));
+        int failedSends = facts.sendsSinceFirstLookUp();
+        Duration wait = failedSends == 0 ? Duration.ZERO : Backoff.after(failedSends);
+        return new Reschedule(NextAction.SEND, wait, Why.because(text));
     }
 
-    /** For a refund that a whole round of send and look-ups did not bring to the provider. */
-    private Decision resend(String words) {
-        // Each resend restarts the look-ups, so nothing else would end a round that always ends here: one resend begun
-        // after the budget of an unknown outcome is the last.
+    /** For a refund that was sent and then confirmed absent. */
+    private Decision resend(String text) {
+        // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after unknownFor is the
+        // last.
         boolean wasLast = facts.lastSendBegunAt()
-                .filter(begun -> isUsedUp(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
+                .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
                 .isPresent();
         if (wasLast) {
-            return review(ReviewReason.OUTCOME_UNKNOWN, words + "; sent again and again in vain");
+            return review(ReviewReason.OUTCOME_UNKNOWN, text + "; sent again and again in vain");
         }
-        // The first one mends a request that was lost. After it, a provider that stores its answers may give the same
-        // one each time.
+        // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
+        // reply.
         Duration wait = facts.openSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
-        // Begin-call would refuse it: a person need not wait for that.
+        // If begin-call would refuse the resend as too late, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
-                ? new Reschedule(NextAction.SEND, wait, Why.because(words + "; the same key may be sent again"))
-                : review(ReviewReason.NO_RESEND_GUARANTEE, words);
+                ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
+                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
-    /** Whether the contract lets the same key be sent again at this moment. Begin-call judges the age once more. */
+    /** Whether the contract allows a resend now. Begin-call checks the key's age again. */
     private boolean isResendAllowedNow() {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
     }
@@ -264,18 +268,18 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the provider says so when no send can arrive any more. What it said before that moment may be out of date: the send that
-     * arrived meanwhile may have paid (docs/fencing-guards.md, failed-looks-again).
+     * Whether the failure was reported after every send's time in flight. An earlier report may be outdated by a send that
+     * arrived later and paid (docs/fencing-guards.md, failed-looks-again).
      */
-    private boolean isFailureToldAfterLanding() {
+    private boolean isFailureFinal() {
         Duration maxInFlight = contract.timeLimits().maxInFlight();
         return facts.lastSendBegunAt()
-                .filter(begun -> facts.isFailureToldAfter(begun.plus(maxInFlight)))
+                .filter(begun -> facts.isFailureReportedAfter(begun.plus(maxInFlight)))
                 .isPresent();
     }
 
-    /** Zero is not past: at that very moment the request may still be executed. */
-    private Duration untilLastSendHasLanded() {
+    /** Negative once no send is in flight. At exactly zero the request may still execute. */
+    private Duration remainingInFlight() {
         Duration maxInFlight = contract.timeLimits().maxInFlight();
         return facts.lastSendBegunAt()
                 .map(begun -> Duration.between(now, begun.plus(maxInFlight)))
@@ -283,28 +287,75 @@ public final class RefundPolicy {
     }
 
     private boolean isUnknownForTooLong() {
-        return isUsedUp(contract.timeLimits().unknownFor(), facts.underWaySince());
+        return hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince());
     }
 
-    private boolean isUsedUp(Duration budget, Optional<Instant> since) {
-        return isUsedUp(budget, since, now);
+    private boolean hasExpired(Duration limit, Optional<Instant> since) {
+        return hasExpired(limit, since, now);
     }
 
-    /** At the very end of a budget it is used up. */
-    private static boolean isUsedUp(Duration budget, Optional<Instant> since, Instant at) {
-        return since.filter(start -> Duration.between(start, at).compareTo(budget) >= 0)
+    /** A limit counts as expired at its exact end. */
+    private static boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
+        return since.filter(start -> Duration.between(start, at).compareTo(limit) >= 0)
                 .isPresent();
     }
 
-    private Duration fruitlessBackoff() {
-        return Backoff.after(facts.trailingFruitless().size());
+    private Duration lookUpBackoff() {
+        return Backoff.after(facts.trailingInconclusive().size());
     }
 
-    private static Decision reconcile(Duration wait, String words) {
-        return new Reschedule(NextAction.RECONCILE, wait, Why.because(words));
+    private static Decision reconcile(Duration wait, String text) {
+        return new Reschedule(NextAction.RECONCILE, wait, Why.because(text));
     }
 
-    private static Decision review(ReviewReason reason, String words) {
-        return new Review(reason, Why.because(words));
+    private static Decision review(ReviewReason reason, String text) {
+        return new Review(reason, Why.because(text));
+    }
+
+    /**
+     * Evaluates the look-ups that found nothing. Only those begun after the latest send's visibility delay count, so every send
+     * restarts the count and the span.
+     */
+    private static final class AbsenceCheck {
+
+        private final LookupPromise promise;
+        private final Instant visibleFrom;
+        private final List<Instant> counted;
+
+        AbsenceCheck(RefundFacts facts, LookupPromise promise) {
+            this.promise = promise;
+            this.visibleFrom = facts.lastSendBegunAt().orElse(Instant.EPOCH).plus(promise.visibilityDelay());
+            this.counted = facts.calls().stream()
+                    .filter(call -> call.isNotFoundBegunAfter(visibleFrom))
+                    .map(RefundFacts.Call::begun)
+                    .sorted()
+                    .toList();
+        }
+
+        /** Whether there are enough not-founds, spread as widely as the contract requires. */
+        boolean isConfirmed() {
+            return promise.findsWithoutId()
+                    && counted.size() >= promise.notFoundTimes()
+                    && spread().compareTo(promise.notFoundSpan()) >= 0;
+        }
+
+        /** The wait until the next look-up: not before the send can be visible, and with the remaining look-ups spread over the span. */
+        Duration untilNext(Instant now) {
+            Duration invisible = Duration.between(now, visibleFrom);
+            return Backoff.longer(Backoff.FIRST, Backoff.longer(invisible, spacing()));
+        }
+
+        private Duration spacing() {
+            if (counted.isEmpty()) {
+                // The next look-up starts the span.
+                return Duration.ZERO;
+            }
+            int missing = Math.max(1, promise.notFoundTimes() - counted.size());
+            return promise.notFoundSpan().minus(spread()).dividedBy(missing);
+        }
+
+        private Duration spread() {
+            return counted.isEmpty() ? Duration.ZERO : Duration.between(counted.getFirst(), counted.getLast());
+        }
     }
 }

@@ -2,34 +2,34 @@ package dev.refundfence.refund;
 
 import java.util.Locale;
 
-/** Where a refund stands. Each state says who moves a refund in and who moves it out; {@link RefundTransitions} is the table. */
+/** The state of a refund, with what enters and leaves it. {@link RefundTransitions} is the full table. */
 public enum RefundState {
-    /** In: acceptance, a holder with nothing more to do now, an operator. Out: a claim, a cancel. */
+    /** In: acceptance, a reschedule, a resolution, new evidence in review. Out: a claim, a cancel. */
     READY,
-    /** In: a claim or a takeover. Out: its holder, or a takeover once the lease is over. */
+    /** In: a claim or a takeover. Out: the holder's write, or a takeover after the lease has expired. */
     RUNNING,
-    /** In: the holder with a verified provider refund id, an operator with evidence. Out: only a proven bounce. */
+    /** In: the holder with a verified provider refund id, an operator with evidence. Out: only a proven return. */
     SUCCEEDED,
-    /** In: the holder on a definite refusal, acceptance when circumstances refuse, an operator. Out: only an operator with evidence. */
+    /** In: the holder on a definite failure, acceptance on a stored refusal, an operator. Out: only an operator with evidence. */
     FAILED,
     /** In: the holder, with a reason. Out: an operator's resolution, or new evidence. */
     MANUAL_REVIEW,
-    /** In: a success that bounced. Out: nobody. */
+    /** In: a success whose money came back. Final. */
     RETURNED,
-    /** In: a cancel before any send was begun. Out: nobody. */
+    /** In: a cancel before any send began. Final. */
     CANCELLED;
 
-    /** The word that is stored, logged and shown. */
+    /** The stored value. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The state of a stored word. Refuses an unknown one with an {@link IllegalArgumentException}. */
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefundState of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the workflow has nothing more to do: only named late transitions leave such a state. */
+    /** Whether the refund has ended. Only late evidence can still change it. */
     public boolean isClosed() {
         return switch (this) {
             case SUCCEEDED, FAILED, RETURNED, CANCELLED -> true;

@@ -4,13 +4,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a refund stands, as its row said a moment ago.
+ * A snapshot of a refund's row.
  *
  * @param nextAction what the next claim will do; means nothing once closed
  * @param attempt the newest claim
- * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, and when it is closed
- *     and no evidence contradicts that
- * @param reason why it is pending, in review or failed; null if there is nothing to say
+ * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, and when it is
+ *     closed and no evidence contradicts that
+ * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */
 public record RefundStatus(
@@ -25,12 +25,12 @@ public record RefundStatus(
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
-    /** Whether it is open, or closed and contradicted. */
+    /** Whether the refund is open, or closed with evidence that contradicts its state. */
     public boolean hasWork() {
         return !state.isClosed() || dueIn != null;
     }
 
-    /** The same refund, held up for that long and for that reason. */
+    /** A copy that is due after {@code wait}, with that reason. */
     public RefundStatus delayed(Duration wait, String why) {
         return new RefundStatus(
                 jobId, provider, paymentId, amount, state, nextAction, attempt, wait, why, providerRefundId);

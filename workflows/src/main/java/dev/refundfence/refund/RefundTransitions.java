@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Every change of state that exists, as data. The table is closed when this class loads: two rows for the same state and cause are
- * refused, and nobody can add one later. {@code docs/state-machine.md} is generated from it.
- */
+/** The state machine: every allowed transition, as an immutable table. {@code docs/state-machine.md} is generated from it. */
 public final class RefundTransitions {
 
     /**
@@ -47,7 +44,7 @@ public final class RefundTransitions {
         BOOK_UNRESERVED,
         /** Frees the reserved amount. */
         RELEASE,
-        /** Takes a refunded amount back, so that it can be refunded again. */
+        /** Subtracts from the refunded amount, so that it can be refunded again. */
         REOPEN
     }
 
@@ -69,22 +66,19 @@ public final class RefundTransitions {
             new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK_UNRESERVED, "refund.succeeded"),
             new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.REOPEN, "refund.returned"));
 
-    /** What a row is found by. */
+    /** The table's key. */
     record Before(@Nullable RefundState from, Cause cause) {}
 
     private static final Map<Before, Row> TABLE = tabulate(ROWS);
 
     private RefundTransitions() {}
 
-    /** All rows, in the order in which a refund meets them. */
+    /** All rows, in the order of a refund's life. */
     public static List<Row> rows() {
         return ROWS;
     }
 
-    /**
-     * The row for that state and cause. A change that the table does not have is a defect of the caller and
-     * answers with an {@link IllegalStateException} that names both.
-     */
+    /** The row for that state and cause. Throws {@link IllegalStateException} if there is none, which is a bug in the calling code. */
     public static Row of(@Nullable RefundState from, Cause cause) {
         Row row = TABLE.get(new Before(from, cause));
         if (row == null) {
@@ -94,7 +88,7 @@ public final class RefundTransitions {
         return row;
     }
 
-    /** Refuses two rows for the same state and cause: which of them held would be chance. */
+    /** Refuses two rows for the same state and cause. */
     static Map<Before, Row> tabulate(List<Row> rows) {
         Map<Before, Row> table = new HashMap<>();
         for (Row row : rows) {

@@ -6,40 +6,40 @@ import java.util.Locale;
 public enum RefusalCode {
     /** The scope or the operation key is malformed. Not stored. */
     IDEMPOTENCY_KEY_INVALID,
-    /** The order only names a refund, and this caller has none of that key. Not stored. */
+    /** The order only names a refund, and this caller has none with that key. Not stored. */
     NOT_FOUND,
     /** A field of the request is malformed. Not stored. */
     BODY_INVALID,
     /** The order came through Temporal without a signature. Not stored. */
     SIGNATURE_MISSING,
-    /** The signature was not made for this order with one of its scope's secrets. Not stored. */
+    /** The signature does not match this order under any of the scope's secrets. Not stored. */
     SIGNATURE_INVALID,
     /** This scope has no such payment. Not stored. */
     PAYMENT_UNKNOWN,
     /** The payment was taken in another currency. Not stored. */
     CURRENCY_MISMATCH,
-    /** The provider with which the payment was taken is not configured where the request came in. Not stored. */
+    /** The payment's provider is not configured in the process that received the request. Not stored. */
     PROVIDER_UNKNOWN,
     /** The amount is not positive, too large, or not expressible at the payment's provider. Not stored. */
     AMOUNT_INVALID,
-    /** A disputed payment accepts no new refunds. Stored: the same request gets this answer for ever. */
+    /** The payment is disputed. Stored: the same request is always refused. */
     PAYMENT_DISPUTED,
-    /** More than what is left of the payment. Stored: the same request gets this answer for ever. */
+    /** More than is left of the payment. Stored: the same request is always refused. */
     EXCEEDS_REFUNDABLE,
     /** More than the caller may still refund today (UTC) in this currency. Not stored. */
     DAILY_LIMIT_EXCEEDED;
 
-    /** The word that is stored, logged and shown. */
+    /** The stored value, also used in responses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The code of a stored word. Refuses an unknown one with an {@link IllegalArgumentException}. */
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefusalCode of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether circumstances refused, not the request itself: such an answer is stored with the refund. */
+    /** Whether the refusal is stored as a failed refund. That is so where the payment's state caused it. */
     public boolean isStored() {
         return switch (this) {
             case PAYMENT_DISPUTED, EXCEEDS_REFUNDABLE -> true;
@@ -56,7 +56,7 @@ public enum RefusalCode {
         };
     }
 
-    /** Whether the same order may be accepted later: once the payment is registered, a setting is mended, or the day is over. */
+    /** Whether the same order may be accepted later: once the payment is registered, a setting is fixed, or the day is over. */
     public boolean isTemporary() {
         return switch (this) {
             case SIGNATURE_MISSING, SIGNATURE_INVALID, PAYMENT_UNKNOWN, PROVIDER_UNKNOWN, DAILY_LIMIT_EXCEEDED -> true;

@@ -2,32 +2,32 @@ package dev.refundfence.refund;
 
 import java.util.Locale;
 
-/** Why a person must decide. No budget ends in silence: each has its reason here. */
+/** Why an operator must decide. Every time limit ends in one of these. */
 public enum ReviewReason {
-    /** The provider accepted the refund and did not finish it within the contract's pending budget. */
+    /** The provider accepted the refund and did not finish it within {@code pending-for}. */
     PENDING_TOO_LONG,
-    /** A send may have been carried out, and look-ups could not tell within the contract's budget. */
+    /** A send may have been executed, and look-ups did not settle that within {@code unknown-for}. */
     OUTCOME_UNKNOWN,
-    /** A refusal came after another send whose end nobody knows. */
+    /** A send was declined while another send's outcome is unknown. */
     DECLINED_AFTER_UNKNOWN,
-    /** The provider knows nothing of the refund, but its contract does not allow to order it again. */
+    /** The refund was not found at the provider, and the contract does not allow a resend. */
     NO_RESEND_GUARANTEE,
     /** A look-up found several refunds, or one that could be another operation's. */
     AMBIGUOUS_LOOKUP,
     /** The provider's refund has another amount, currency or payment than was ordered. */
     AMOUNT_MISMATCH,
-    /** For the whole budget no send reached the provider. */
+    /** No send reached the provider within {@code unknown-for}. */
     PROVIDER_UNREACHABLE,
-    /** The payment is disputed, so that no send may begin. */
+    /** The payment is disputed, so no send may begin. */
     PAYMENT_DISPUTED,
-    /** The provider refused every send because the account lacks the money. */
+    /** The provider declined every send because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
-    /** The provider refused every send for another cause that a person can fix, such as a key of the wrong account. */
+    /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
-    /** The stored request asks for something else than the order: somebody wrote to the database. */
+    /** The stored request does not match the order: the database was modified. */
     REQUEST_ALTERED;
 
-    /** The word that is stored, logged and shown. */
+    /** The stored value. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -11,21 +11,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a provider's settlement file: what it booked, told long after. It came through a person's hands, so it is a hint like an
- * unconfirmed event, and a look-up says what is so.
+ * A line of a provider's settlement file. An operator uploads it, so it is only a hint that a look-up must confirm.
  *
  * @param line its number in the file, from 1
  * @param providerKey our key; null if the file has none
  * @param providerRefundId the provider's id of the refund
  * @param amount what was refunded
- * @param status how it stands there
+ * @param status the refund's status in the file
  */
 public record SettlementLine(
         long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
 
-    /** The rules of both the command line and the desk. Refuses with an {@link IllegalArgumentException} that names the field. */
+    /** Validates for both the command line and the review API. Throws an {@link IllegalArgumentException} that names the field. */
     public SettlementLine {
         if (!ID.matcher(providerRefundId).matches()) {
             throw new IllegalArgumentException(
@@ -39,7 +38,7 @@ public record SettlementLine(
         }
     }
 
-    /** How a settled refund stands. */
+    /** The status of a settled refund. */
     public enum Status {
         /** The money moved. */
         SUCCEEDED,
@@ -48,7 +47,7 @@ public record SettlementLine(
         /** The money moved and came back. */
         RETURNED;
 
-        /** Refuses an unknown word with an {@link IllegalArgumentException}. */
+        /** Throws {@link IllegalArgumentException} for an unknown status. */
         public static Status of(String word) {
             return Stream.of(values())
                     .filter(status -> status.word().equals(word))
@@ -56,13 +55,13 @@ public record SettlementLine(
                     .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
         }
 
-        /** The word that stands in files. */
+        /** The value in files. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** The same as something that the provider told. */
+    /** This line as evidence. */
     public ProviderEvent event() {
         return new ProviderEvent(
                 String.valueOf(line),

@@ -2,10 +2,10 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 
-/** What became of a look-up that verified evidence against a closed refund. */
+/** The decision after a look-up of a closed refund that evidence contradicts. */
 public sealed interface VerifyDecision {
 
-    /** The word that is stored as the end of the claim. */
+    /** The value that is stored as the claim's end. */
     default String word() {
         return switch (this) {
             case Returned b -> Cause.RETURNED.word();
@@ -17,21 +17,21 @@ public sealed interface VerifyDecision {
         };
     }
 
-    /** The money of a success came back: it is booked so. {@code code}: the provider's word for it. */
+    /** The money of a success came back: book the return. {@code code} is the provider's. */
     record Returned(String code) implements VerifyDecision {}
 
-    /** The money of a failure moved all the same: a person books it. What was heard stands in the observations. */
+    /** A refund booked as failed was paid after all: an operator must book it. */
     record Confirmed() implements VerifyDecision {}
 
-    /** The look-up shows the refund as it is booked, and the evidence is older or said nothing else: it is taken off. */
+    /** The look-up agrees with the books and the evidence is outdated or says nothing new: mark it read. */
     record Refuted() implements VerifyDecision {}
 
-    /** The look-up says nothing of it, so far: the evidence stays unread, and the next look-up is made {@code after}. */
+    /** The look-up settled nothing: the evidence stays unread, and the next look-up is due {@code after}. */
     record Unconfirmed(Duration after) implements VerifyDecision {}
 
-    /** Beside the success that is booked another one was told: money may have moved twice. The evidence is taken off, and a person is told. */
+    /** A second success was reported, so money may have moved twice: mark the evidence read and notify an operator. */
     record PaidTwice() implements VerifyDecision {}
 
-    /** Nobody ever confirmed it and the budget is used up: the evidence is taken off, and a person is told. */
+    /** The evidence was not confirmed within the time limit: mark it read and notify an operator. */
     record GivenUp() implements VerifyDecision {}
 }

@@ -11,22 +11,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a look-up means for a refund that is closed and against which evidence came: one pure table. Only the provider's own word about
- * the very refund undoes what was booked. Everything that does not confirm the evidence is asked again, until the budget of an unknown
- * outcome is used up; then a person is told.
+ * Decides what a look-up means for a closed refund that evidence contradicts. It is a pure function. Only proof about that same
+ * refund reverses a booking. Unconfirmed evidence is looked up again until {@code unknownFor} has passed; then an operator is
+ * notified.
  */
 public final class VerifyPolicy {
 
     private VerifyPolicy() {}
 
     /**
-     * How the refund is closed.
+     * A closed refund.
      *
      * @param state {@code succeeded} or {@code failed}
-     * @param providerRefundId what is booked; null unless it succeeded
-     * @param lookUps how many claims verified it, the deciding one included
-     * @param since since when the oldest unread evidence waits; null if none is left
-     * @param successes as {@link #successes} finds them
+     * @param providerRefundId the booked id; null unless it succeeded
+     * @param lookUps how many claims verified it, including the current one
+     * @param since when the oldest unread evidence arrived; null if there is none
+     * @param successes the result of {@link VerifyPolicy#successes}
      */
     public record Closed(
             RefundState state,
@@ -42,11 +42,11 @@ public final class VerifyPolicy {
     }
 
     /**
-     * What was told.
+     * The evidence to decide on.
      *
-     * @param lookUp by this look-up
-     * @param proofs what else is proven, among the unread evidence
-     * @param hints what else was told, among the same
+     * @param lookUp the outcome of this look-up
+     * @param proofs the unread proofs
+     * @param hints the unread hints
      */
     public record Evidence(ProviderOutcome lookUp, List<ProviderOutcome> proofs, List<ProviderOutcome> hints) {
 
@@ -58,65 +58,68 @@ public final class VerifyPolicy {
     }
 
     /**
-     * The provider's ids under which money may be out: of each success that was ever told, read or not, without those that are proven to
-     * have failed. Their money is back, unless the provider executes again what had failed.
+     * The provider's refund ids that may have paid out: every reported success, read or not, except those proven to have failed.
+     * If the provider executes failed refunds again, those count too.
      */
     public static List<String> successes(
-            List<ProviderOutcome> told, List<ProviderOutcome> proven, ProviderContract contract) {
+            List<ProviderOutcome> reported, List<ProviderOutcome> proven, ProviderContract contract) {
         Set<String> failed = contract.key().resend().leavesFailedAlone() ? ids(proven, Failed.class) : Set.of();
-        return ids(told, Succeeded.class).stream()
+        return ids(reported, Succeeded.class).stream()
                 .filter(id -> !failed.contains(id))
                 .toList();
     }
 
-    private static Set<String> ids(List<ProviderOutcome> told, Class<? extends ProviderOutcome> kind) {
-        return told.stream()
+    private static Set<String> ids(List<ProviderOutcome> reported, Class<? extends ProviderOutcome> kind) {
+        return reported.stream()
                 .filter(kind::isInstance)
                 .map(ProviderOutcome::namedRefundId)
                 .collect(Collectors.toSet());
     }
 
-    /** What became of the look-up; {@code now} is the database's time. */
-    public static VerifyDecision decide(Closed closed, Evidence told, ProviderContract contract, Instant now) {
+    /** Decides on a look-up. {@code now} is database time. */
+    public static VerifyDecision decide(Closed closed, Evidence evidence, ProviderContract contract, Instant now) {
         return switch (closed.state()) {
             case SUCCEEDED -> {
-                // Before any bounce: the money of one came back and that of the other is gone, so the balance must not
-                // open.
+                // Check this before a return: if one payout came back and another did not, the balance must not reopen.
                 if (hasMovedTwice(closed)) {
                     yield new VerifyDecision.PaidTwice();
                 }
-                if (isStillAsBooked(closed, told)) {
+                if (isStillAsBooked(closed, evidence)) {
                     yield new VerifyDecision.Refuted();
                 }
-                Failed bounce = bounce(closed, told);
-                yield bounce == null ? unconfirmed(closed, contract, now) : new VerifyDecision.Returned(bounce.code());
+                Failed returned = provenReturn(closed, evidence);
+                yield returned == null
+                        ? unconfirmed(closed, contract, now)
+                        : new VerifyDecision.Returned(returned.code());
             }
             case FAILED -> {
-                if (hasEndedSince(told, contract)) {
+                if (hasEndedSince(evidence, contract)) {
                     yield new VerifyDecision.Refuted();
                 }
-                yield hasMoved(told) ? new VerifyDecision.Confirmed() : unconfirmed(closed, contract, now);
+                yield hasMoved(evidence) ? new VerifyDecision.Confirmed() : unconfirmed(closed, contract, now);
             }
-            // No claim verifies a refund in another state, so this answer has no write that it fits.
+            // No claim verifies a refund in these states, so no write applies this decision.
             case READY, RUNNING, MANUAL_REVIEW, RETURNED, CANCELLED -> unconfirmed(closed, contract, now);
         };
     }
 
-    /** Whether only "it changed" was told, and the look-up shows the booked success. */
-    private static boolean isStillAsBooked(Closed closed, Evidence told) {
-        return told.hints().contains(ProviderEvent.CHANGED)
-                && told.lookUp() instanceof Succeeded still
+    /** Whether a webhook reported an unspecified change, nothing reported a failure, and the look-up shows the booked success. */
+    private static boolean isStillAsBooked(Closed closed, Evidence evidence) {
+        return evidence.hints().contains(ProviderEvent.CHANGED)
+                && evidence.lookUp() instanceof Succeeded still
                 && still.providerRefundId().equals(closed.providerRefundId())
-                && Stream.concat(told.proofs().stream(), told.hints().stream()).noneMatch(Failed.class::isInstance);
+                && Stream.concat(evidence.proofs().stream(), evidence.hints().stream())
+                        .noneMatch(Failed.class::isInstance);
     }
 
-    /** The failure of the very refund that is booked; null if none is proven. */
-    private static @Nullable Failed bounce(Closed closed, Evidence told) {
-        if (told.lookUp() instanceof Succeeded still && still.providerRefundId().equals(closed.providerRefundId())) {
-            // One of the two is older than the other, and which one it is is not to be guessed.
+    /** The proven failure of the booked refund; null if there is none. */
+    private static @Nullable Failed provenReturn(Closed closed, Evidence evidence) {
+        if (evidence.lookUp() instanceof Succeeded still
+                && still.providerRefundId().equals(closed.providerRefundId())) {
+            // The look-up still shows success, and we cannot know whether it or the failure is newer.
             return null;
         }
-        return concat(told).stream()
+        return proven(evidence).stream()
                 .filter(Failed.class::isInstance)
                 .map(Failed.class::cast)
                 .filter(failed -> failed.providerRefundId().equals(closed.providerRefundId()))
@@ -124,36 +127,37 @@ public final class VerifyPolicy {
                 .orElse(null);
     }
 
-    /** Whether there is a success beside the booked one. A hint is enough: it moves nothing, and a look-up may see one of the two only. */
+    /** Whether there is a success besides the booked one. A hint is enough: this moves no money, and a look-up may show only one. */
     private static boolean hasMovedTwice(Closed closed) {
         return closed.successes().stream().anyMatch(id -> !id.equals(closed.providerRefundId()));
     }
 
     /**
-     * Whether the refund whose success was told has failed by now: its money came back before anybody booked it. A failure is the end of a
-     * refund, so the success is the older news; unless the provider executes again what had failed.
+     * Whether the refund that was reported as a success has failed since, before it was booked. A failure is final, so the
+     * success is the older report, unless the provider executes failed refunds again.
      */
-    private static boolean hasEndedSince(Evidence told, ProviderContract contract) {
+    private static boolean hasEndedSince(Evidence evidence, ProviderContract contract) {
         return contract.key().resend().leavesFailedAlone()
-                && told.lookUp() instanceof Failed end
-                && Stream.concat(told.proofs().stream(), told.hints().stream())
+                && evidence.lookUp() instanceof Failed end
+                && Stream.concat(evidence.proofs().stream(), evidence.hints().stream())
                         .filter(Succeeded.class::isInstance)
                         .allMatch(success -> end.providerRefundId().equals(success.namedRefundId()));
     }
 
-    private static boolean hasMoved(Evidence told) {
-        return concat(told).stream().anyMatch(Succeeded.class::isInstance);
+    private static boolean hasMoved(Evidence evidence) {
+        return proven(evidence).stream().anyMatch(Succeeded.class::isInstance);
     }
 
-    private static List<ProviderOutcome> concat(Evidence told) {
-        return Stream.concat(Stream.of(told.lookUp()), told.proofs().stream()).toList();
+    private static List<ProviderOutcome> proven(Evidence evidence) {
+        return Stream.concat(Stream.of(evidence.lookUp()), evidence.proofs().stream())
+                .toList();
     }
 
     private static VerifyDecision unconfirmed(Closed closed, ProviderContract contract, Instant now) {
         ProviderContract.TimeLimits timeLimits = contract.timeLimits();
-        boolean usedUp =
+        boolean expired =
                 closed.since() != null && Duration.between(closed.since(), now).compareTo(timeLimits.unknownFor()) >= 0;
-        return usedUp
+        return expired
                 ? new VerifyDecision.GivenUp()
                 : new VerifyDecision.Unconfirmed(timeLimits.pollAfter(closed.lookUps()));
     }

@@ -4,26 +4,26 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fenced write answers.
+ * The result of a fenced write.
  *
- * @param refund where it stands now; null for {@code SUPERSEDED}
- * @param decided what was done, for operators
+ * @param refund the current status; null for {@code SUPERSEDED}
+ * @param decided the decision as text, for operators
  */
 public record WriteAnswer(Result result, @Nullable RefundStatus refund, String decided) {
-    /** The fence is not the newest. */
+    /** The claim is no longer the newest. */
     public static final WriteAnswer SUPERSEDED =
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
 
     /** Whether the fence held. */
     public enum Result {
-        /** The refund was judged and written. */
+        /** The decision was written. */
         APPLIED,
         /** This claim has written before. */
         ALREADY_APPLIED,
         /** Nothing was changed. */
         SUPERSEDED;
 
-        /** The word that is counted and logged. */
+        /** The value in logs and metrics. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

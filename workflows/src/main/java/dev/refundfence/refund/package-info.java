@@ -1,4 +1,4 @@
-/** The vocabulary of a refund and its pure rules: no clock, no I/O, nothing but the JDK. */
+/** The value types of a refund and its pure rules, which use only the JDK and no clock or I/O. */
 @NullMarked
 package dev.refundfence.refund;
 

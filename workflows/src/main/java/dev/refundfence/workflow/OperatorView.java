@@ -25,8 +25,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator and the query {@code status} see of this run. Current details cost nothing, but need a worker to be read. Search
- * attributes and the memo are events, so they are written only when the refund waits or ends.
+ * What the Temporal UI and the query {@code status} show of this run. Current details are free but need a worker to be read.
+ * Search attributes and the memo add history events, so they are written only when the refund waits or ends.
  */
 final class OperatorView {
     private static final String NOTHING_YET = "nothing yet in this run";
@@ -37,8 +37,8 @@ final class OperatorView {
 
     private String title;
     private boolean cancelRefused;
-    private String asked = NOTHING_YET;
-    private String heard = NOTHING_YET;
+    private String lastCall = NOTHING_YET;
+    private String lastOutcome = NOTHING_YET;
     private String decided = NOTHING_YET;
     private String next = "read the database";
 
@@ -51,34 +51,34 @@ final class OperatorView {
     }
 
     void accepted(AcceptAnswer answer) {
-        RefundStatus accepted = Answers.accepted(answer);
+        RefundStatus accepted = ClientResults.accepted(answer);
         if (accepted != null && refund == null) {
-            know(accepted, "claim");
+            update(accepted, "claim");
         }
     }
 
     /** Returns the call's summary: {@code send attempt 1 to ledger, 12.50 EUR}. */
     String calling(RefundStatus held) {
-        asked = held.nextAction().word() + " attempt " + held.attempt()
+        lastCall = held.nextAction().word() + " attempt " + held.attempt()
                 + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
                 + (held.state().isClosed() ? ", told against " + held.state().word() : "");
-        heard = "no answer yet";
+        lastOutcome = "no answer yet";
         decided = "nothing yet";
-        know(held, "write, when the answer is there or its time is over");
-        return asked;
+        update(held, "write, when the answer is there or its time is over");
+        return lastCall;
     }
 
     /** Returns the write's summary. */
-    String heard(CallReport report) {
-        heard = report.heard();
+    String called(CallReport report) {
+        lastOutcome = report.heard();
         show();
-        return "attempt " + now.attempt() + " heard " + heard;
+        return "attempt " + now.attempt() + " heard " + lastOutcome;
     }
 
     void decided(WriteAnswer written) {
         decided = written.decided();
         if (written.refund() != null) {
-            know(written.refund(), "claim");
+            update(written.refund(), "claim");
         }
     }
 
@@ -90,12 +90,12 @@ final class OperatorView {
                         + (status.reason() == null ? "" : " (" + OperatorText.line(status.reason()) + ")");
         Instant at =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(time).truncatedTo(ChronoUnit.SECONDS);
-        rest(status, then + ", at " + at + " (in " + OperatorText.time(time) + ") or when woken");
+        idle(status, then + ", at " + at + " (in " + OperatorText.time(time) + ") or when woken");
         return "wait " + OperatorText.time(time) + ", then " + then;
     }
 
-    void rest(RefundStatus status, String then) {
-        know(status, then);
+    void idle(RefundStatus status, String then) {
+        update(status, then);
         write();
     }
 
@@ -104,8 +104,8 @@ final class OperatorView {
         if (status == null) {
             return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefusalCode.NOT_FOUND.word()));
         }
-        rest(status, "nothing: it is closed");
-        return Answers.outcome(status);
+        idle(status, "nothing: it is closed");
+        return ClientResults.outcome(status);
     }
 
     RefundResult refused(RefundResult result) {
@@ -122,18 +122,18 @@ final class OperatorView {
         write();
     }
 
-    /** Also for the run that continues this one: Temporal carries search attributes over, but not the memo. */
+    /** Also passed on continue-as-new: Temporal carries search attributes over, but not the memo. */
     Map<String, Object> memo() {
-        String line = now.state() + ", attempt " + now.attempt() + "; asked: " + asked + "; heard: " + heard
+        String line = now.state() + ", attempt " + now.attempt() + "; asked: " + lastCall + "; heard: " + lastOutcome
                 + "; decided: " + decided + "; next: " + next;
         return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
 
-    void know(RefundStatus status, String then) {
+    void update(RefundStatus status, String then) {
         refund = status;
         next = then;
         title = "REFUND " + status.amount() + " of " + status.paymentId();
-        now = Answers.view(status);
+        now = ClientResults.view(status);
         show();
     }
 
@@ -144,8 +144,8 @@ final class OperatorView {
                 "",
                 "**" + now.state() + "**, attempt " + now.attempt() + (refund == null ? "" : ", " + refund.provider()),
                 "",
-                "- asked: " + asked,
-                "- heard: " + heard,
+                "- asked: " + lastCall,
+                "- heard: " + lastOutcome,
                 "- decided: " + decided,
                 "- why: " + (now.reason() == null ? "-" : OperatorText.line(now.reason())),
                 "- next: " + next));
@@ -168,7 +168,7 @@ final class OperatorView {
             }
             Workflow.upsertTypedSearchAttributes(updates.toArray(SearchAttributeUpdate[]::new));
         }
-        // Whatever it says: a command that depended on the wording would not replay once the wording changes.
+        // Write even if unchanged: a command that depended on the text would not replay after the wording changes.
         Workflow.upsertMemo(memo());
     }
 

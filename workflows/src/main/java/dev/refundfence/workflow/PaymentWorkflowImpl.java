@@ -1,14 +1,14 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.refund.PaymentRefusal;
-import dev.refundfence.workflow.contract.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentWorkflow;
-import dev.refundfence.workflow.contract.RegisterResult;
+import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import io.temporal.workflow.Workflow;
 import org.jspecify.annotations.Nullable;
 
-/** One step: while the database is away, the payment waits here. */
+/** Registers a payment in one activity, which is retried while the database is unavailable. */
 public final class PaymentWorkflowImpl implements PaymentWorkflow {
 
     @Override

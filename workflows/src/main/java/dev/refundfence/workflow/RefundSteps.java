@@ -2,14 +2,16 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.workflow.contract.CallLimits;
-import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.RefundActivities;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
+import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
+import io.temporal.common.Priority;
 import io.temporal.common.RetryOptions;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.CancellationScope;
@@ -20,13 +22,13 @@ import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** How the workflow runs its steps. {@code summary} is what Temporal's UI shows beside one. */
+/** The activity options and timers of the workflow. {@code summary} is the label in Temporal's UI. */
 final class RefundSteps {
     // Longer than a lock wait and a reconnect.
-    private static final Duration STEP = Duration.ofSeconds(10);
-    // A longer wait between two tries is a durable timer, which holds no worker.
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
+    // A longer wait between retries becomes a durable timer, which does not occupy a worker.
     private static final Duration LONGEST_LOCAL_WAIT = Duration.ofMillis(500);
-    private static final RetryOptions UNTIL_THE_DATABASE_IS_BACK = RetryOptions.newBuilder()
+    private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
             .setInitialInterval(Duration.ofMillis(200))
             .setMaximumInterval(Duration.ofSeconds(30))
             // With neither this nor an overall time limit, the SDK does not retry a local activity at all.
@@ -37,30 +39,30 @@ final class RefundSteps {
 
     private RefundSteps() {}
 
-    /** For the database's steps, which are retried without a limit. */
+    /** A local activity for a database step, retried without limit. */
     static RefundActivities step(String summary) {
-        return local(summary, STEP, UNTIL_THE_DATABASE_IS_BACK);
+        return local(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
-    /** As {@link #step}, but handed out by the server, so that the workflow task ends first. */
+    /** Like {@link #step}, but dispatched by the server, so that the workflow task ends first. */
     static RefundActivities ordinary(String summary) {
         return Workflow.newActivityStub(RefundActivities.class, options(summary).build());
     }
 
-    /** The claim's one call, never retried. If it breaks off, the write finds in the database how far it came. */
+    /** The claim's one call, never retried. If the activity fails, the write reads from the database how far it got. */
     static CallReport call(String summary, Function<RefundActivities, CallReport> call) {
         try {
             return call.apply(local(summary, CallLimits.START_TO_CLOSE, ONCE));
-        } catch (ActivityFailure brokeOff) {
+        } catch (ActivityFailure failed) {
             return new CallReport(CallReport.Verdict.RESCHEDULE, "unknown: the call broke off");
         }
     }
 
-    /** Waiting there costs nothing. */
+    /** The claim activity on the provider's gate. Waiting there does not occupy a worker. */
     static GateActivity gate(RefundStatus refund, Scope scope) {
         ActivityOptions gate = options("claim at " + refund.provider() + "'s gate")
                 .setTaskQueue(TaskQueues.gate(refund.provider()))
-                // Eager dispatch would go around the queue's rate.
+                // Eager dispatch would bypass the queue's rate limit.
                 .setDisableEagerExecution(true)
                 .setPriority(GatePriority.of(refund, scope.value()))
                 .build();
@@ -70,8 +72,8 @@ final class RefundSteps {
     /** For an ordinary activity. */
     static ActivityOptions.Builder options(String summary) {
         return ActivityOptions.newBuilder()
-                .setStartToCloseTimeout(STEP)
-                .setRetryOptions(UNTIL_THE_DATABASE_IS_BACK)
+                .setStartToCloseTimeout(STEP_TIMEOUT)
+                .setRetryOptions(RETRY_FOREVER)
                 .setSummary(OperatorText.line(summary));
     }
 
@@ -86,7 +88,7 @@ final class RefundSteps {
                         .build());
     }
 
-    /** {@code Workflow.await} with a timer that says in the UI what it is for. */
+    /** {@code Workflow.await} with a timer that has a label in the UI. */
     static void await(Duration atMost, String summary, Supplier<Boolean> condition) {
         CompletablePromise<Boolean> over = Workflow.newPromise();
         CancellationScope timer = Workflow.newCancellationScope(() -> {
@@ -98,5 +100,41 @@ final class RefundSteps {
         timer.run();
         Workflow.await(() -> condition.get() || over.isCompleted());
         timer.cancel();
+    }
+
+    /** The order in which refunds pass a provider's gate. It affects only waiting time. */
+    static final class GatePriority {
+
+        /** A holder was lost and may have made a call, so its look-up goes first. */
+        private static final int LOST_HOLDER = 1;
+
+        /** Claimed before, so older than a new refund. */
+        private static final int BEGUN = 2;
+
+        /**
+         * New refunds, and those pending at the provider. Pending refunds are polled for days: with a higher priority, a few thousand
+         * of them would use the whole rate limit and block all sends.
+         */
+        private static final int NEW_OR_PENDING = 3;
+
+        private GatePriority() {}
+
+        /** The scope is the fairness key, so that one caller's backlog does not starve another. */
+        static Priority of(RefundStatus status, String scope) {
+            return Priority.newBuilder()
+                    .setPriorityKey(key(status))
+                    .setFairnessKey(scope)
+                    .build();
+        }
+
+        private static int key(RefundStatus status) {
+            if (status.attempt().number() == 0) {
+                return NEW_OR_PENDING;
+            }
+            if (status.state() == RefundState.RUNNING) {
+                return LOST_HOLDER;
+            }
+            return status.providerRefundId() == null ? BEGUN : NEW_OR_PENDING;
+        }
     }
 }

@@ -12,14 +12,14 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.AcceptResult;
-import dev.refundfence.workflow.contract.CancelResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.CompletablePromise;
@@ -33,24 +33,27 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund: claim, send or reconcile, then complete, reschedule, fail or manual review. The steps are local activities of one workflow
- * task. If its worker dies they all run again, the provider call too; the fence makes that safe. The row in the database is the truth, so
- * this run may be terminated, reset, doubled or lost at any line, and the worst that follows is a wait.
+ * Processes one refund: claim, send or look up, then complete, reschedule, fail or open a review. {@link #processUntilClosed} is
+ * the main loop; {@link dev.refundfence.refund.RefundPolicy} makes the decisions and applies the time limits.
+ *
+ * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, and the fence
+ * prevents a second send. The database row is the source of truth, so terminating, resetting, duplicating or losing a run causes
+ * only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
     private final OperatorView view;
-    private final Inbox inbox;
+    private final RunRequests requests;
     private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
 
-    /** Knows its order before the first update comes in. */
+    /** Receives the order before the first update can arrive. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundOrder order) {
-        RefundOrder own = Inbox.orUnreadable(order);
+        RefundOrder own = RunRequests.orUnreadable(order);
         this.view = new OperatorView(own);
-        this.inbox = new Inbox(own, view);
+        this.requests = new RunRequests(own, view);
     }
 
-    private RefundResult carryOut(RefundKey key) {
+    private RefundResult processUntilClosed(RefundKey key) {
         while (true) {
             continueAsNewIfLong();
             ClaimAnswer claim = claim(key);
@@ -60,7 +63,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             }
             if (refund != null && refund.hasWork()) {
                 waitUntilDue(refund);
-            } else if (inbox.isEmpty()) {
+            } else if (requests.isEmpty()) {
                 return view.ended(refund);
             }
         }
@@ -69,7 +72,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private RefundStatus callAndWrite(Fence fence, RefundStatus refund) {
         boolean send = refund.nextAction() == NextAction.SEND;
         CallReport report = call(view.calling(refund), steps -> send ? steps.send(fence) : steps.reconcile(fence));
-        RefundActivities steps = step(view.heard(report));
+        RefundActivities steps = step(view.called(report));
         WriteAnswer written = switch (report.verdict()) {
             case COMPLETE -> steps.complete(fence);
             case RESCHEDULE -> steps.reschedule(fence);
@@ -78,79 +81,80 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             case SUPERSEDED -> WriteAnswer.SUPERSEDED;
         };
         view.decided(written);
-        // A superseded holder knows nothing of the row, and asks again at once.
+        // A superseded holder does not know the row's state, so it claims again at once.
         return Objects.requireNonNullElse(written.refund(), refund.delayed(Duration.ZERO, "superseded"));
     }
 
-    /** At once where the provider's budget has room, else in turn at its gate. */
+    /** Claims at once if the provider's rate limit allows it, and otherwise waits at the gate. */
     private ClaimAnswer claim(RefundKey key) {
-        // Answers leave when the workflow task ends. An ordinary activity ends it, so no caller waits for the provider.
-        // A timer would too, but the server delays even the shortest by up to a second.
-        RefundActivities steps = inbox.drain() ? ordinary("claim, after answering the caller") : step("claim");
+        // Update responses are delivered when the workflow task ends. An ordinary activity ends it, so that callers do
+        // not wait
+        // for the provider. A timer would too, but the server delays even the shortest by up to a second.
+        RefundActivities steps = requests.drain() ? ordinary("claim, after answering the caller") : step("claim");
         UUID claimId = Workflow.randomUUID();
         ClaimAnswer claim = steps.claim(key, claimId);
         if (claim.result() != ClaimAnswer.Result.NEEDS_GATE) {
             return claim;
         }
         RefundStatus refund = Objects.requireNonNull(claim.refund());
-        view.rest(refund, "claim, at " + refund.provider() + "'s gate");
-        Promise<ClaimAnswer> turn = Async.function(gate(refund, key.scope())::claim, key, claimId);
-        // Where nobody serves the gate, each wake-up call makes the history longer.
-        Workflow.await(() -> turn.isCompleted() || inbox.isCancelled() || isLong());
-        return turn.isCompleted() ? turn.get() : claim;
+        view.idle(refund, "claim, at " + refund.provider() + "'s gate");
+        Promise<ClaimAnswer> gateClaim = Async.function(gate(refund, key.scope())::claim, key, claimId);
+        // If no worker serves the gate, signals keep growing the history, so stop waiting when it is long.
+        Workflow.await(() -> gateClaim.isCompleted() || requests.isCancelled() || isHistoryLong());
+        return gateClaim.isCompleted() ? gateClaim.get() : claim;
     }
 
     private void waitUntilDue(RefundStatus refund) {
         Duration due = refund.dueIn();
-        if (inbox.isWoken()) {
+        if (requests.isWoken()) {
             return;
         }
         if (due == null) {
-            view.rest(refund, "a person's resolution, or new evidence");
-            Workflow.await(inbox::isWoken);
+            view.idle(refund, "a person's resolution, or new evidence");
+            Workflow.await(requests::isWoken);
         } else if (due.isPositive()) {
-            // Timers count milliseconds and the database microseconds: cut off, a timer would fire early.
+            // Round up: timers have milliseconds and the database microseconds, and the timer must not fire early.
             Duration time = Duration.ofMillis(due.toMillis() + 1);
-            RefundSteps.await(time, view.waiting(refund, time), inbox::isWoken);
+            RefundSteps.await(time, view.waiting(refund, time), requests::isWoken);
         }
     }
 
     @Override
     public RefundResult run(RefundOrder order) {
-        // Temporal's cancel carries no signature, so it must not stop a refund.
+        // Temporal's own cancel request is unsigned, so it must not stop a refund.
         cancelRequest.thenApply(reason -> {
             view.cancelRefused();
             return reason;
         });
         CompletablePromise<RefundResult> result = Workflow.newPromise();
         Workflow.newDetachedCancellationScope(() -> {
-                    result.complete(acceptAndCarryOut());
+                    result.complete(acceptAndProcess());
                     beforeEnd();
                 })
                 .run();
         return result.get();
     }
 
-    private RefundResult acceptAndCarryOut() {
-        RefundResult refused = inbox.acceptOwnOrder();
+    private RefundResult acceptAndProcess() {
+        RefundResult refused = requests.acceptOwnOrder();
         return refused == null
-                ? carryOut(Objects.requireNonNull(RefundOrders.storedKey(inbox.name())))
+                ? processUntilClosed(Objects.requireNonNull(RefundOrders.storedKey(requests.name())))
                 : view.refused(refused);
     }
 
     @Override
     public AcceptResult accept(RefundOrder order, @Nullable String ticket) {
-        return Answers.toClient(inbox.accept(Inbox.orUnreadable(order)), ticket);
+        return ClientResults.toClient(requests.accept(RunRequests.orUnreadable(order)), ticket);
     }
 
     @Override
     public CancelResult cancel(@Nullable String signature) {
-        return Answers.toClient(inbox.cancel(signature));
+        return ClientResults.toClient(requests.cancel(signature));
     }
 
     @Override
     public void wake() {
-        inbox.wake();
+        requests.wake();
     }
 
     @Override
@@ -159,22 +163,22 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private void continueAsNewIfLong() {
-        if (isLong()) {
+        if (isHistoryLong()) {
             beforeEnd();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
-            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(inbox.name());
+            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(requests.name());
         }
     }
 
-    private static boolean isLong() {
+    private static boolean isHistoryLong() {
         return Workflow.getInfo().isContinueAsNewSuggested();
     }
 
     private void beforeEnd() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         if (cancelRequest.isCompleted()) {
-            // The SDK would close this run as "Canceled", whatever it returns.
+            // Otherwise the SDK would close this run as "Canceled", whatever it returns.
             ordinary("cancel refused: go on in a new run").replaceRun();
         }
     }

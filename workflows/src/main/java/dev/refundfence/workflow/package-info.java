@@ -1,4 +1,4 @@
-/** The workflow of one refund: deterministic code whose {@code run} reads as the business steps. */
+/** The deterministic Temporal workflows that process a refund and register a payment. */
 @NullMarked
 package dev.refundfence.workflow;
 

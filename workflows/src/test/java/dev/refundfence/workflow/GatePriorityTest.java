@@ -7,6 +7,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.workflow.RefundSteps.GatePriority;
 import org.junit.jupiter.api.Test;
 
 class GatePriorityTest {

@@ -13,7 +13,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.FailureTypes;
+import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.time.Instant;

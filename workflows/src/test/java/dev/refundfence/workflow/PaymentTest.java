@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.RegisterResult;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.Registration;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowOptions;

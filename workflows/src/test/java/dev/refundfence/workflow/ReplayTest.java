@@ -2,12 +2,12 @@ package dev.refundfence.workflow;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.workflow.contract.AcceptResult;
-import dev.refundfence.workflow.contract.CancelResult;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.testing.WorkflowReplayer;

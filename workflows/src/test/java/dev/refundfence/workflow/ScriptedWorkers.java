@@ -2,8 +2,8 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.workflow.contract.GateActivity;
 import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.RefundActivities.GateActivity;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.RefundOrders;

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.provider.OrderComparison;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
@@ -17,16 +19,16 @@ import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The body of an answer: an entry, a problem, or something that is neither. */
+/** The body of a ledger reply or webhook: an entry, a list, a problem, or something unreadable. */
 final class LedgerBody {
 
-    // A field that stands twice, or something after the end, could be read in two ways: then nothing in it is believed.
+    // A duplicate field or trailing content is ambiguous, so the whole body counts as unreadable.
     private static final ObjectReader JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build()
             .reader();
 
-    // What is kept as evidence. The wallet's balance is its owner's business.
+    // The fields stored as evidence. The wallet's balance is left out as personal data.
     private static final List<String> KEPT = List.of(
             "op",
             "status",
@@ -54,16 +56,16 @@ final class LedgerBody {
             JsonNode json = JSON.readTree(text);
             return new LedgerBody(json.isObject() ? json : MissingNode.getInstance(), text);
         } catch (IOException unreadable) {
-            // Not JSON: a page of something in between, or half an answer. What it says is kept, what it means is not
-            // guessed.
+            // Not JSON, such as a proxy's error page or a truncated reply. The text is kept as evidence but not
+            // interpreted.
             return new LedgerBody(MissingNode.getInstance(), text);
         }
     }
 
-    /** Of an event: the entry that it tells, or something that is none. Only refunds are told, so that an event does not repeat it. */
+    /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here. */
     static LedgerBody ofEvent(String text) {
         LedgerBody event = of(text);
-        if (event.word("type").startsWith("refund.") && event.json.path("data") instanceof ObjectNode entry) {
+        if (event.string("type").startsWith("refund.") && event.json.path("data") instanceof ObjectNode entry) {
             return new LedgerBody(entry.deepCopy().put("op", "REFUND"), text);
         }
         return new LedgerBody(MissingNode.getInstance(), text);
@@ -71,29 +73,29 @@ final class LedgerBody {
 
     /** The code of a problem; empty if there is none. */
     String code() {
-        return Bounded.code(word("code"));
+        return Bounded.code(string("code"));
     }
 
     /** The entry, if every field of one is there and has the right type; else null. */
     @Nullable
     LedgerEntry entry() {
-        boolean whole = hasText("op", "status", "tx_id", "account_id", "currency")
-                && isWhole("amount_minor")
-                && isWhole("refunded_minor");
-        return whole
+        boolean complete = hasText("op", "status", "tx_id", "account_id", "currency")
+                && isInteger("amount_minor")
+                && isInteger("refunded_minor");
+        return complete
                 ? new LedgerEntry(
-                        word("op"),
-                        word("status"),
-                        word("tx_id"),
-                        word("ref_tx"),
-                        word("account_id"),
+                        string("op"),
+                        string("status"),
+                        string("tx_id"),
+                        string("ref_tx"),
+                        string("account_id"),
                         json.path("amount_minor").asLong(),
-                        word("currency"),
+                        string("currency"),
                         json.path("refunded_minor").asLong())
                 : null;
     }
 
-    /** The items of a page; null if this is none. */
+    /** The items of a list page; null if this is not a list. */
     @Nullable
     List<LedgerBody> items() {
         return json.path("items") instanceof ArrayNode items
@@ -105,26 +107,26 @@ final class LedgerBody {
 
     /** Where the next page begins; empty if this was the last one. */
     Optional<String> nextCursor() {
-        return Optional.of(word("next_cursor")).filter(Predicate.not(String::isEmpty));
+        return Optional.of(string("next_cursor")).filter(Predicate.not(String::isEmpty));
     }
 
-    Reply heard(int httpStatus) {
-        return heardAs("http_" + httpStatus);
+    Reply reply(int httpStatus) {
+        return replyWith("http_" + httpStatus);
     }
 
-    Reply heardEvent() {
-        return heardAs("unreadable_event");
+    Reply webhookReply() {
+        return replyWith("unreadable_event");
     }
 
-    private Reply heardAs(String without) {
-        String status = word("status").isEmpty() ? without : word("status");
+    private Reply replyWith(String defaultStatus) {
+        String status = string("status").isEmpty() ? defaultStatus : string("status");
         return new Reply(
-                Bounded.code(status), refunded(), payload(), word("tx_id").isEmpty() ? null : word("tx_id"), null);
+                Bounded.code(status), refunded(), payload(), string("tx_id").isEmpty() ? null : string("tx_id"), null);
     }
 
     private @Nullable Money refunded() {
-        boolean isAmount = isWhole("refunded_minor") && Money.isCurrency(word("currency"));
-        return isAmount ? new Money(json.path("refunded_minor").asLong(), word("currency")) : null;
+        boolean isAmount = isInteger("refunded_minor") && Money.isCurrency(string("currency"));
+        return isAmount ? new Money(json.path("refunded_minor").asLong(), string("currency")) : null;
     }
 
     private String payload() {
@@ -138,12 +140,49 @@ final class LedgerBody {
         return List.of(fields).stream().allMatch(field -> json.path(field).isTextual());
     }
 
-    private boolean isWhole(String field) {
+    private boolean isInteger(String field) {
         JsonNode number = json.path(field);
         return number.isIntegralNumber() && number.canConvertToLong();
     }
 
-    private String word(String field) {
+    private String string(String field) {
         return json.path(field).isTextual() ? json.path(field).textValue() : "";
+    }
+
+    /**
+     * A complete ledger entry.
+     *
+     * @param txId its key
+     * @param refTx the debit that it refers to; empty if none
+     * @param accountId the wallet
+     * @param amountMinor the requested amount
+     * @param currency the currency of both amounts
+     * @param refundedMinor the amount that moved
+     */
+    record LedgerEntry(
+            String op,
+            String status,
+            String txId,
+            String refTx,
+            String accountId,
+            long amountMinor,
+            String currency,
+            long refundedMinor) {
+
+        /** The requested amount. */
+        Money amount() {
+            return new Money(amountMinor, currency);
+        }
+
+        /** The fields that differ from the order, with their values; empty if none does. */
+        String differenceFrom(CallOrder order) {
+            return new OrderComparison()
+                    .field("op", op, "REFUND")
+                    .field("tx_id", txId, order.providerKey().value())
+                    .field("payment", accountId + "/" + refTx, order.providerPaymentId())
+                    .field("amount_minor", amountMinor, order.amount().minor())
+                    .field("currency", currency, order.amount().currency())
+                    .differences();
+        }
     }
 }

@@ -14,34 +14,32 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What the ledger promises; {@code docs/ledger.md} has its rules, {@code docs/providers/ledger.md} how they became these numbers. */
+/** What the ledger guarantees. {@code docs/providers/ledger.md} explains each value. */
 public final class LedgerContract {
 
-    /** To connect: both sides stand in one network, where a connection takes milliseconds or does not come. */
+    /** Both sides are in one network, where a connection takes milliseconds or fails. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** To answer: one short transaction, whose lock waits end before this. */
+    /** A request is one short transaction, whose lock waits end sooner than this. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
-    // Entries are the ledger itself and are never pruned. The rules want a number, and nobody resends after ten years.
+    // Ledger entries are never pruned. The contract needs a number, so ten years stand for that.
     private static final Duration KEPT_FOR_EVER = Duration.ofDays(3650);
 
-    // The entry is stored with its answer, refusals too, and the answer comes again for the same key and the same
-    // meaning.
+    // Every entry is stored with its reply, refusals included, and the same key and request replay that reply.
     private static final KeyPromise KEY = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEPT_FOR_EVER, Resend.REPLAYS_EVERY_ANSWER);
 
-    // Our key is the ledger's own id of the entry, so there is one way. Look-ups read the primary, in the transaction's
-    // own isolation: what was committed is visible at once, and one
-    // not-found is as good as many. One entry is one request.
+    // Our key is the entry's id, so a look-up is one request. It reads the primary, where a commit is visible at once,
+    // so one
+    // not-found is enough.
     private static final LookupPromise LOOKUP =
             new LookupPromise(List.of(Way.MERCHANT_REFERENCE), Duration.ZERO, 1, Duration.ZERO, 1);
 
-    // Executes within its own HTTP request, a few lock waits of seconds at most. The rest is for a process that was
-    // stopped and goes on.
+    // A request normally executes within seconds. The rest allows for a ledger process that was suspended and resumes.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);
 
-    // Pending is an entry whose work is under way: usually over in seconds, so ask soon first and then ever less.
+    // A pending entry usually finishes within seconds, so poll soon at first and then less often.
     private static final List<Duration> POLLING = List.of(
             Duration.ofSeconds(1),
             Duration.ofSeconds(5),
@@ -49,23 +47,25 @@ public final class LedgerContract {
             Duration.ofMinutes(1),
             Duration.ofMinutes(5));
 
-    // Nothing in the ledger takes a day; and a night without the ledger must not fill the desk.
-    private static final Duration A_DAY = Duration.ofDays(1);
+    // Nothing in the ledger takes a day, and an outage of one night must not send refunds to review.
+    private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
+    private static final Duration PENDING_FOR = Duration.ofDays(1);
 
-    // What one small database books without queues, with room for its other callers.
+    // What one small database can book without queueing, with room for other clients.
     private static final double CALLS_PER_SECOND = 100;
 
-    // Its events are signed, but only a look-up is compared with the order field by field, and it costs little. A
-    // booked refund may bounce (RETURNED) at any time. It counts as ISO 4217 does.
+    // Webhooks are signed, but only hints, because a look-up is cheap. A booked refund may be returned at any time.
+    // Amounts
+    // follow ISO 4217.
     private static final Terms TERMS = new Terms(false, Terms.FOR_EVER, true, Map.of());
 
     private LedgerContract() {}
 
-    /** The contract, with its own timeouts. */
+    /** The contract with the default time-outs. */
     static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, A_DAY, A_DAY))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR))
             .with(new Wire(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
             .with(TERMS);
 

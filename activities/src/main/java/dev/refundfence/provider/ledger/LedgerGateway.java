@@ -3,7 +3,7 @@ package dev.refundfence.provider.ledger;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
@@ -16,11 +16,13 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Refunds a debit to its wallet, and asks for the entry by our own key, which is also the ledger's id of it, or by the debit's list. */
+/** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
 public final class LedgerGateway implements ProviderGateway {
 
-    /** What the ledger promises, with its usual timeouts. */
+    /** The ledger's contract with the default time-outs. */
     public static final ProviderContract CONTRACT = LedgerContract.USUAL;
 
     private static final byte[] NO_BODY = {};
@@ -28,18 +30,18 @@ public final class LedgerGateway implements ProviderGateway {
 
     private final LedgerSettings settings;
     private final ProviderContract contract;
-    private final SingleAttemptHttpClient wire;
+    private final SingleAttemptHttpClient http;
 
-    /** A gateway with its own connections, and the contract that the ledger keeps. */
+    /** A gateway with its own connections and the default contract. */
     public LedgerGateway(LedgerSettings settings) {
         this(settings, UnaryOperator.identity());
     }
 
-    /** The same, where an agreement changes something in the contract. */
-    public LedgerGateway(LedgerSettings settings, UnaryOperator<ProviderContract> agreement) {
+    /** The same, with {@code overrides} applied to the contract. */
+    public LedgerGateway(LedgerSettings settings, UnaryOperator<ProviderContract> overrides) {
         this.settings = settings;
-        this.contract = agreement.apply(LedgerContract.with(settings));
-        this.wire = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
+        this.contract = overrides.apply(LedgerContract.with(settings));
+        this.http = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
     }
 
     @Override
@@ -61,11 +63,11 @@ public final class LedgerGateway implements ProviderGateway {
         }
     }
 
-    /** Refuses a payment id of another form with an {@link IllegalArgumentException}; see {@link LedgerPayment}. */
+    /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */
     @Override
     public String render(CallOrder order) {
         LedgerPayment payment = LedgerPayment.of(order.providerPaymentId());
-        // The fields stand in the order in which they are put: the same order is the same text, to the byte.
+        // Fields keep their insertion order, so the same order gives the same bytes.
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("ref_tx", payment.debitTx())
@@ -84,7 +86,7 @@ public final class LedgerGateway implements ProviderGateway {
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
-        return LedgerAnswers.toSend(order, wire.exchange(refund, "POST", body));
+        return LedgerReplies.toSend(order, http.exchange(refund, "POST", body));
     }
 
     @Override
@@ -92,32 +94,61 @@ public final class LedgerGateway implements ProviderGateway {
         return switch (way) {
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
-                LedgerAnswers.toLookUp(
+                LedgerReplies.toLookUp(
                         order,
-                        ask(settings.at("transactions/" + order.providerKey().value())));
+                        get(settings.at("transactions/" + order.providerKey().value())));
             case LIST_BY_PAYMENT -> {
                 String debit = LedgerPayment.of(order.providerPaymentId()).debitTx();
                 String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
-                yield new LedgerListing(
-                                order,
-                                cursor -> ask(settings.at(list
-                                        + cursor.map(after ->
-                                                        "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
-                                                .orElse(""))))
-                        .read(contract.lookup().maxRequests());
+                yield LedgerReplies.fromList(
+                        order,
+                        contract.lookup().maxRequests(),
+                        cursor -> get(settings.at(list
+                                + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
+                                        .orElse(""))));
             }
         };
     }
 
-    private HttpResult ask(URI what) {
-        return wire.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
+    private HttpResult get(URI what) {
+        return http.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
     }
 
-    // A resend has the same bytes and a new signature: what the ledger must not take twice is a recorded request.
+    // A resend has the same body but a new signature, because the ledger rejects a replayed signature.
     private HttpRequest.Builder signed(URI address, Signable signable) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(address).header("Accept", "application/json, application/problem+json");
         settings.signer().sign(signable).forEach(request::header);
         return request;
+    }
+
+    /**
+     * A payment at the ledger. Its {@code provider_payment_id} is {@code <account_id>/<tx_id of the debit>}; neither part can contain
+     * a slash.
+     *
+     * @param accountId the wallet
+     * @param debitTx the key of the debit
+     */
+    public record LedgerPayment(String accountId, String debitTx) {
+
+        // The debit's id becomes a path segment, so "." and ".." are excluded.
+        private static final Pattern FORM =
+                Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(?!\\.\\.?$)([A-Za-z0-9._:@-]{1,128})");
+
+        /** Parses a {@code provider_payment_id}. Throws {@link IllegalArgumentException} for another format. */
+        public static LedgerPayment of(String text) {
+            Matcher matcher = FORM.matcher(text);
+            if (!matcher.matches()) {
+                throw new IllegalArgumentException(
+                        "provider_payment_id of a ledger payment must be <account_id>/<tx_id of the debit>, not "
+                                + text);
+            }
+            return new LedgerPayment(matcher.group(1), matcher.group(2));
+        }
+
+        @Override
+        public String toString() {
+            return accountId + "/" + debitTx;
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -18,12 +19,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ledger's webhooks, signed per Standard Webhooks: by its library, which compares in constant time and takes five minutes in both
- * directions. One secret, or two while it changes from one to the other.
+ * Reads the ledger's webhooks. The Standard Webhooks library verifies them in constant time, and tolerates five minutes of clock
+ * difference in both directions.
  */
 public final class LedgerWebhooks implements WebhookReader {
 
-    /** Two while it changes. */
+    /** Two during a rotation. */
     public static final int MAX_SECRETS = 2;
 
     private static final String ID = "webhook-id";
@@ -31,8 +32,10 @@ public final class LedgerWebhooks implements WebhookReader {
     private final List<Webhook> verifiers;
 
     /**
-     * @param secrets as the ledger has them, {@code whsec_} and base64
-     * @throws IllegalArgumentException if one is no secret; it is not in the message
+     * A reader that accepts any of these secrets.
+     *
+     * @param secrets {@code whsec_} and base64
+     * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */
     public LedgerWebhooks(List<String> secrets) {
         if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
@@ -53,7 +56,7 @@ public final class LedgerWebhooks implements WebhookReader {
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text;
         try {
-            // Other bytes could become the same text; then what was verified would not be what was sent.
+            // Decode strictly: otherwise different bytes could give the same text and pass verification.
             text = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(body))
@@ -79,11 +82,12 @@ public final class LedgerWebhooks implements WebhookReader {
         LedgerEntry entry = body.entry();
         return new Authentic(
                 entry == null
-                        ? new ProviderEvent(id, About.NONE, order -> new Unknown("unreadable_event"), body.heardEvent())
+                        ? new ProviderEvent(
+                                id, About.NONE, order -> new Unknown("unreadable_event"), body.webhookReply())
                         : new ProviderEvent(
                                 id,
                                 new About(entry.txId(), null),
-                                order -> LedgerAnswers.toEvent(order, body),
-                                body.heardEvent()));
+                                order -> LedgerReplies.toEvent(order, body),
+                                body.webhookReply()));
     }
 }

@@ -1,4 +1,4 @@
-/** The ledger as a provider: it refunds to the wallet that paid, and answers every repetition with what it stored. */
+/** The adapter for our own ledger, which refunds to the wallet that paid. */
 @NullMarked
 package dev.refundfence.provider.ledger;
 

@@ -7,22 +7,19 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Amounts as Stripe writes them: whole numbers of the smallest unit, in which it differs from ISO 4217 for a few currencies. Nothing is
- * rounded.
- */
+/** Converts amounts to and from Stripe's smallest unit, which differs from ISO 4217 for a few currencies. Nothing is rounded. */
 final class StripeAmounts {
 
-    /** Currencies of which Stripe takes fewer decimals than ISO 4217 has: the last digit of three must be zero. */
+    /** Currencies for which Stripe accepts fewer decimals than ISO 4217 has: the digits beyond them must be zero. */
     static final Map<String, Integer> COARSER_THAN_ISO =
             Map.of("BHD", 2, "JOD", 2, "KWD", 2, "OMR", 2, "TND", 2, "MGA", 0);
 
-    // Where the wire has other decimals than ISO 4217. ISK and UGX have none, and are written with two all the same.
+    // Currencies that Stripe writes with other decimals than ISO 4217. ISK and UGX have none, but are written with two.
     private static final Map<String, Integer> WRITTEN_WITH = Map.of("ISK", 2, "UGX", 2, "MGA", 0);
 
     private StripeAmounts() {}
 
-    /** What goes over the wire. Refuses what Stripe cannot express with an {@link IllegalArgumentException}. */
+    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe cannot express it. */
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), iso(amount.currency()))
@@ -33,7 +30,7 @@ final class StripeAmounts {
         }
     }
 
-    /** What came over the wire; null if it is no amount of a known currency. {@code code}: in either case. */
+    /** The amount in our unit; null if the currency is unknown or the amount is inexact. {@code code}: upper or lower case. */
     static @Nullable Money fromWire(long wire, String code) {
         String currency = code.toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
@@ -43,7 +40,7 @@ final class StripeAmounts {
         try {
             return new Money(minor.longValueExact(), currency);
         } catch (ArithmeticException inexact) {
-            // A part of a unit that has no parts: it is not ours, and has no name in our money.
+            // A fraction of a minor unit cannot be one of our refunds.
             return null;
         }
     }

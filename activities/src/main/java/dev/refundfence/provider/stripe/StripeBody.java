@@ -7,28 +7,34 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.provider.OrderComparison;
+import dev.refundfence.provider.stripe.StripeRequest.StripePayment;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Money;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer: a refund, a list of them, an error, or something that is none of these. It is read here and not by the
- * library's classes: those fill in what is missing, and belong to one version of the API.
+ * The body of a Stripe reply or event: a refund, a list, an error, or something unreadable. The library's model classes are not
+ * used, because they fill in missing fields and are tied to one API version.
  */
 final class StripeBody {
 
-    // A field that stands twice, or something after the end, could be read in two ways: then nothing in it is believed.
+    // A duplicate field or trailing content is ambiguous, so the whole body counts as unreadable.
     private static final ObjectReader JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build()
             .reader();
 
-    // What is kept as evidence. Whom the money goes to, and an error's sentence, which may repeat anything, are not.
+    // The fields stored as evidence. The recipient and error messages are left out, because they may contain personal
+    // data.
     private static final List<String> KEPT = List.of(
             "id",
             "object",
@@ -46,10 +52,10 @@ final class StripeBody {
     private static final List<String> KEPT_OF_ERROR =
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
-    /** A refund's id becomes part of addresses. At most as wide as its column: one that was cut would be another refund's. */
+    /** A refund id is used in URLs, and must fit its column: a truncated id could be another refund's. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
 
-    /** Of the year 9999. */
+    /** The last epoch second of the year 9999. */
     private static final long LAST_SECOND = 253_402_300_799L;
 
     private final JsonNode json;
@@ -65,13 +71,13 @@ final class StripeBody {
             JsonNode json = JSON.readTree(text);
             return new StripeBody(json.isObject() ? json : MissingNode.getInstance(), text);
         } catch (IOException unreadable) {
-            // Not JSON: a page of something in between, or half an answer. What it says is kept, what it means is not
-            // guessed.
+            // Not JSON, such as a proxy's error page or a truncated reply. The text is kept as evidence but not
+            // interpreted.
             return new StripeBody(MissingNode.getInstance(), text);
         }
     }
 
-    /** Of an event: the refund that it tells of. A charge tells of its newest one, if it names any. */
+    /** The object in an event. For a charge, its newest refund, if it lists any. */
     StripeBody ofEvent() {
         JsonNode object = json.path("data").path("object");
         JsonNode refund = object.path("object").asText().equals("charge")
@@ -81,7 +87,7 @@ final class StripeBody {
     }
 
     /** A text field, at any depth; empty if there is none. */
-    String word(String... path) {
+    String string(String... path) {
         JsonNode field = json;
         for (String name : path) {
             field = field.path(name);
@@ -93,30 +99,30 @@ final class StripeBody {
     @Nullable
     StripeEntry entry() {
         JsonNode amount = json.path("amount");
-        boolean whole = word("object").equals("refund")
-                && ID.matcher(word("id")).matches()
-                && !word("currency").isEmpty()
+        boolean complete = string("object").equals("refund")
+                && ID.matcher(string("id")).matches()
+                && !string("currency").isEmpty()
                 && amount.isIntegralNumber()
                 && amount.canConvertToLong();
-        if (!whole) {
+        if (!complete) {
             return null;
         }
-        String ourKey = word("metadata", StripeRequest.PROVIDER_KEY);
+        String ourKey = string("metadata", StripeRequest.PROVIDER_KEY);
         return new StripeEntry(
-                word("id"),
-                word("status"),
+                string("id"),
+                string("status"),
                 amount.asLong(),
-                word("currency"),
-                named("payment_intent"),
-                named("charge"),
+                string("currency"),
+                idIn("payment_intent"),
+                idIn("charge"),
                 ourKey.isEmpty() ? null : ourKey,
                 madeAt(),
-                word("failure_reason").isEmpty() ? word("pending_reason") : word("failure_reason"));
+                string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason"));
     }
 
     private @Nullable Instant madeAt() {
         JsonNode created = json.path("created");
-        // Any number may stand there, and not every one is a time.
+        // Not every number is a valid time.
         boolean isTime = created.isIntegralNumber()
                 && created.canConvertToLong()
                 && created.longValue() > 0
@@ -124,36 +130,36 @@ final class StripeBody {
         return isTime ? Instant.ofEpochSecond(created.longValue()) : null;
     }
 
-    // Where an account has it so, the object itself stands in the place of its id.
-    String named(String field) {
-        return word(field).isEmpty() ? word(field, "id") : word(field);
+    // The id in a field, which may hold the expanded object instead.
+    String idIn(String field) {
+        return string(field).isEmpty() ? string(field, "id") : string(field);
     }
 
-    /** The items of a page; null if this is none. */
+    /** The items of a list page; null if this is not a list. */
     @Nullable
     List<StripeBody> items() {
-        return word("object").equals("list") && json.path("data") instanceof ArrayNode items
+        return string("object").equals("list") && json.path("data") instanceof ArrayNode items
                 ? StreamSupport.stream(items.spliterator(), false)
                         .map(item -> new StripeBody(item, item.toString()))
                         .toList()
                 : null;
     }
 
-    /** Whether this is surely the last page. */
+    /** Whether this is certainly the last page. */
     boolean isLastPage() {
         return json.path("has_more").isBoolean() && !json.path("has_more").booleanValue();
     }
 
-    Reply heard(String withoutStatus) {
+    Reply reply(String defaultStatus) {
         StripeEntry refund = entry();
-        String status = refund == null || refund.status().isEmpty() ? withoutStatus : refund.status();
+        String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
                 ? new Reply(status, null, payload())
                 : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference());
     }
 
     private @Nullable String bankReference() {
-        String reference = word("destination_details", word("destination_details", "type"), "reference");
+        String reference = string("destination_details", string("destination_details", "type"), "reference");
         return reference.matches("[ -~]{1,255}") ? reference : null;
     }
 
@@ -170,5 +176,50 @@ final class StripeBody {
             metadata.retain(KEPT_OF_METADATA);
         }
         return Bounded.excerpt(kept.toString());
+    }
+
+    /**
+     * A Stripe refund object.
+     *
+     * @param id Stripe's id, {@code re_…}
+     * @param status its status; empty if missing
+     * @param wireAmount in Stripe's smallest unit
+     * @param currency in lower case
+     * @param paymentIntent the payment intent; empty if the charge has none
+     * @param charge the charge; empty if there is none
+     * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
+     * @param madeAt when it was created, by Stripe's clock; null if missing
+     * @param reason why it is pending or failed; empty if missing
+     */
+    record StripeEntry(
+            String id,
+            String status,
+            long wireAmount,
+            String currency,
+            String paymentIntent,
+            String charge,
+            @Nullable String providerKey,
+            @Nullable Instant madeAt,
+            String reason) {
+
+        /** The amount; null if it is not valid in a known currency. */
+        @Nullable
+        Money amount() {
+            return StripeAmounts.fromWire(wireAmount, currency);
+        }
+
+        /** The fields that differ from the order, with their values; empty if none does. */
+        String differenceFrom(CallOrder order) {
+            StripePayment payment = new StripePayment(order.providerPaymentId());
+            OrderComparison comparison = new OrderComparison()
+                    .field(payment.field(), payment.isIntent() ? paymentIntent : charge, payment.id())
+                    .field("amount", wireAmount, StripeAmounts.toWire(order.amount()))
+                    .field("currency", currency, order.amount().currency().toLowerCase(Locale.ROOT));
+            if (providerKey != null) {
+                comparison.field(
+                        "provider_key", providerKey, order.providerKey().value());
+            }
+            return comparison.differences();
+        }
     }
 }

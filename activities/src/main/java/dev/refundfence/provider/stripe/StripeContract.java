@@ -13,40 +13,44 @@ import dev.refundfence.refund.ProviderKey;
 import java.time.Duration;
 import java.util.List;
 
-/** What Stripe's documentation promises; {@code docs/providers/stripe.md} names the page behind each number. */
+/** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} names the source of each value. */
 public final class StripeContract {
 
-    // A key may be forgotten once it is a day old. Answers are stored from the moment that a request is executed; one
-    // that is refused before that leaves nothing under the key, so a refusal does not speak for an earlier copy.
+    // A key may expire after a day. Replies are stored once a request starts executing. A request refused before that
+    // stores
+    // nothing, so a refusal says nothing about an earlier copy.
     private static final KeyPromise KEY = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 
-    // Only its search is documented as lagging. That lists never lag is not promised either, so one look is not enough.
-    // Two pages are 200 refunds of one payment.
+    // Only search is documented as lagging, but lists are not guaranteed to be current, so one not-found is not enough.
+    // Two pages
+    // hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP = new LookupPromise(
             List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2);
 
-    // Nobody says how long a request may still execute after its connection broke: an hour, as for every silence.
+    // Stripe does not document how long a request may execute after its connection broke, so the default of an hour
+    // applies.
     private static final Duration MAX_IN_FLIGHT = Duration.ofHours(1);
 
-    // A pending refund waits for a bank or for the balance, and an event tells when that is over.
+    // A pending refund waits for a bank or for the balance. A webhook reports the end, so polling can be slow.
     private static final List<Duration> POLLING =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
 
-    // A customer who is asked for bank details has 45 days, and then the bank takes its time.
+    // A customer has 45 days to give bank details, and the bank needs time after that.
     private static final Duration PENDING_FOR = Duration.ofDays(60);
 
     private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
 
-    // Half of what one endpoint takes in a second: other systems of the merchant use the same account.
+    // Half of one endpoint's rate limit, because the merchant's other systems use the same account.
     private static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
-    // Events come late, twice and in any order, so they are hints. A success may bounce, and no last day is promised.
+    // Webhooks arrive late, twice and in any order, so they are hints. A refund may be returned, with no documented
+    // deadline.
     private static final Terms TERMS = new Terms(false, Terms.FOR_EVER, true, StripeAmounts.COARSER_THAN_ISO);
 
     private StripeContract() {}
 
-    /** The contract, with its own timeouts. */
+    /** The contract with the default time-outs. */
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)

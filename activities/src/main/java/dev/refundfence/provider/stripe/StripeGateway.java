@@ -1,15 +1,30 @@
 package dev.refundfence.provider.stripe;
 
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiConnectionException;
+import com.stripe.exception.StripeException;
+import com.stripe.net.ApiResource.RequestMethod;
+import com.stripe.net.HttpClient;
+import com.stripe.net.RawRequestOptions;
+import com.stripe.net.StripeResponse;
+import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.stripe.StripeRequest.StripePayment;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Refunds through Stripe's API, version 1. Thread-safe. */
+/** Stripe's adapter, for version 1 of its API. Thread-safe. */
 public final class StripeGateway implements ProviderGateway {
 
     private static final String REFUNDS = "/v1/refunds";
@@ -19,15 +34,15 @@ public final class StripeGateway implements ProviderGateway {
     private final ProviderContract contract;
     private final StripeWire wire;
 
-    /** A gateway with its own connections, and the contract that Stripe's documentation gives. */
+    /** A gateway with its own connections and the default contract. */
     public StripeGateway(StripeSettings settings) {
         this(settings, UnaryOperator.identity());
     }
 
-    /** The same, where an agreement changes something in the contract. */
-    public StripeGateway(StripeSettings settings, UnaryOperator<ProviderContract> agreement) {
+    /** The same, with {@code overrides} applied to the contract. */
+    public StripeGateway(StripeSettings settings, UnaryOperator<ProviderContract> overrides) {
         this.settings = settings;
-        this.contract = agreement.apply(StripeContract.with(settings));
+        this.contract = overrides.apply(StripeContract.with(settings));
         this.wire = new StripeWire(settings);
     }
 
@@ -46,7 +61,7 @@ public final class StripeGateway implements ProviderGateway {
         new StripePayment(providerPaymentId);
     }
 
-    /** Refuses a payment id of another form, and an amount that Stripe cannot express, with an {@link IllegalArgumentException}. */
+    /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
     public String render(CallOrder order) {
         return StripeRequest.of(order).toString();
@@ -54,13 +69,13 @@ public final class StripeGateway implements ProviderGateway {
 
     @Override
     public boolean isRequestFor(CallOrder order, String stored) {
-        return StripeRequest.of(order).meansTheSameAs(stored);
+        return StripeRequest.of(order).hasSameParameters(stored);
     }
 
     @Override
     public ProviderResult send(CallOrder order) {
         String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
-        return StripeAnswers.toSend(
+        return StripeReplies.toSend(
                 order,
                 wire.post(
                         REFUNDS,
@@ -73,22 +88,115 @@ public final class StripeGateway implements ProviderGateway {
         return switch (way) {
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
-                // An operator may have typed it.
+                // Validate the id: an operator may have typed it.
                 yield StripeBody.ID.matcher(id).matches()
-                        ? StripeAnswers.toLookUp(order, wire.get(REFUNDS + "/" + id))
+                        ? StripeReplies.toLookUp(order, wire.get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
-            // It keeps our key as metadata, and refunds cannot be asked for by that: the payment's list shows it.
+            // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
                 StripePayment payment = new StripePayment(order.providerPaymentId());
                 String list = REFUNDS + "?" + payment.field() + "=" + payment.id() + "&limit=" + LARGEST_PAGE;
-                yield new StripeListing(
-                                order,
-                                last -> wire.get(list
-                                        + last.map(id -> "&starting_after=" + id)
-                                                .orElse("")))
-                        .read(contract.lookup().maxRequests());
+                yield StripeReplies.fromList(
+                        order,
+                        contract.lookup().maxRequests(),
+                        last -> wire.get(
+                                list + last.map(id -> "&starting_after=" + id).orElse("")));
             }
         };
+    }
+
+    /**
+     * Builds requests with Stripe's library and sends them with {@link SingleAttemptHttpClient}. The library's own HTTP client
+     * repeats a POST whose connection closed without a reply, and no setting prevents that.
+     */
+    private static final class StripeWire {
+
+        /** Far larger than a page of 100 refunds with their metadata. */
+        private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
+
+        private final StripeClient stripe;
+
+        StripeWire(StripeSettings settings) {
+            SingleAttemptHttpClient wire =
+                    new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout(), MAX_BODY_BYTES);
+            stripe = StripeClient.builder()
+                    .setApiBase(settings.baseUrl().toString())
+                    .setApiKey(settings.apiKey())
+                    // A second safeguard: the library does not retry a ResultCarrier anyway.
+                    .setMaxNetworkRetries(0)
+                    .setHttpClient(new SingleAttemptAdapter(wire))
+                    .build();
+        }
+
+        HttpResult post(String path, StripeRequest request, String idempotencyKey) {
+            return exchange(
+                    RequestMethod.POST,
+                    path,
+                    request.form(),
+                    RawRequestOptions.builder()
+                            .setIdempotencyKey(idempotencyKey)
+                            .setAdditionalHeaders(Map.of("Stripe-Version", request.version())));
+        }
+
+        HttpResult get(String path) {
+            return exchange(RequestMethod.GET, path, "", RawRequestOptions.builder());
+        }
+
+        private HttpResult exchange(
+                RequestMethod method, String path, String body, RawRequestOptions.RawRequestOptionsBuilder options) {
+            try {
+                stripe.rawRequest(method, path, body, options.build());
+            } catch (ResultCarrier carrier) {
+                return carrier.result;
+            } catch (StripeException unsent) {
+                throw new IllegalStateException("the library did not make the request " + method + " " + path, unsent);
+            }
+            throw new IllegalStateException("the library returned without using our HTTP client");
+        }
+
+        /** Carries every HTTP result past the library, which would interpret errors itself and fail on a proxy's page or an empty body. */
+        private static final class ResultCarrier extends ApiConnectionException {
+
+            private static final long serialVersionUID = 1L;
+
+            private final transient HttpResult result;
+
+            ResultCarrier(HttpResult result) {
+                super("answered");
+                this.result = result;
+            }
+        }
+
+        /** The HTTP client that the library calls. */
+        private static final class SingleAttemptAdapter extends HttpClient {
+
+            // This header reports the previous request's id and duration.
+            private static final Set<String> NOT_SENT = Set.of("x-stripe-client-telemetry");
+
+            private final SingleAttemptHttpClient wire;
+
+            SingleAttemptAdapter(SingleAttemptHttpClient wire) {
+                this.wire = wire;
+            }
+
+            @Override
+            public StripeResponse request(com.stripe.net.StripeRequest request) throws StripeException {
+                HttpRequest.Builder http = HttpRequest.newBuilder(
+                                URI.create(request.url().toString()))
+                        .header("User-Agent", "refund-fence");
+                request.headers().map().forEach((name, values) -> {
+                    if (!NOT_SENT.contains(name.toLowerCase(Locale.ROOT))) {
+                        values.forEach(value -> http.header(name, value));
+                    }
+                });
+                byte[] body = {};
+                if (request.content() != null) {
+                    http.header("Content-Type", request.content().contentType());
+                    body = request.content().byteArrayContent();
+                }
+                throw new ResultCarrier(wire.exchange(http, request.method().name(), body));
+            }
+        }
     }
 }

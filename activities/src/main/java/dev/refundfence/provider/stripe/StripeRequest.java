@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The request for a refund: the API's version and the form. Both are stored before the first send, and a resend has both as they were, also
- * after an update of the library: under one key Stripe refuses other parameters.
+ * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after
+ * a library update, because Stripe rejects different parameters under the same key.
  *
- * @param version the API version, which decides what the form means
+ * @param version the API version
  * @param form the body
  */
 record StripeRequest(String version, String form) {
 
-    /** The names under which our keys stand in a refund's metadata. */
+    /** The metadata field for our provider key. */
     static final String PROVIDER_KEY = "provider_key";
 
     static final String OPERATION_KEY = "operation_key";
@@ -28,7 +28,7 @@ record StripeRequest(String version, String form) {
     private static final Pattern STORED =
             Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
-    /** The amount is always written: without one Stripe refunds whatever is left. */
+    /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(CallOrder order) {
         StripePayment payment = new StripePayment(order.providerPaymentId());
         RefundCreateParams.Builder refund = RefundCreateParams.builder()
@@ -53,8 +53,8 @@ record StripeRequest(String version, String form) {
         return new StripeRequest(stored.substring(VERSION.length(), end), stored.substring(end + END_OF_HEAD.length()));
     }
 
-    /** Whether that text has exactly these parameters. Their order and the version may be those of another release of the library. */
-    boolean meansTheSameAs(String stored) {
+    /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between library releases. */
+    boolean hasSameParameters(String stored) {
         Matcher other = STORED.matcher(stored);
         return other.matches() && parameters(other.group(1)).equals(parameters(form));
     }
@@ -66,5 +66,32 @@ record StripeRequest(String version, String form) {
     @Override
     public String toString() {
         return VERSION + version + END_OF_HEAD + form;
+    }
+
+    /**
+     * A {@code provider_payment_id} at Stripe: a payment intent ({@code pi_…}) or a charge ({@code ch_…}, or {@code py_…} if not paid
+     * by card).
+     */
+    record StripePayment(String id) {
+
+        private static final Pattern FORM = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
+
+        /** Throws {@link IllegalArgumentException} for another format. */
+        StripePayment {
+            if (!FORM.matcher(id).matches()) {
+                throw new IllegalArgumentException(
+                        "provider_payment_id of a Stripe payment must be a payment intent (pi_…) or a charge (ch_…), not "
+                                + id);
+            }
+        }
+
+        boolean isIntent() {
+            return id.startsWith("pi_");
+        }
+
+        /** The name of its field in requests and replies. */
+        String field() {
+            return isIntent() ? "payment_intent" : "charge";
+        }
     }
 }

@@ -6,29 +6,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Where Stripe is and who we are to it.
+ * Stripe's address and our credentials.
  *
  * @param baseUrl {@code http} or {@code https} address, without the path {@code /v1}; a slash at the end is dropped
- * @param account the name of this account, as it is stored with payments; it ends with the key's mode, {@code /live} or {@code /test}
+ * @param account the name of this account, as it is stored with payments; it ends with the key's mode, {@code /live} or
+ *     {@code /test}
  * @param apiKey a secret or restricted key
- * @param connectTimeout until a connection stands; above zero
- * @param readTimeout from the request's first byte to the end of the answer; above zero
+ * @param connectTimeout until the connection is established; above zero
+ * @param readTimeout from the request's first byte to the end of the reply; above zero
  */
 public record StripeSettings(
         URI baseUrl, String account, String apiKey, Duration connectTimeout, Duration readTimeout) {
 
-    /** Where Stripe answers. */
+    /** The address of Stripe's API. */
     public static final URI USUAL_ADDRESS = URI.create("https://api.stripe.com");
 
     /** Length of {@code sk_}. */
-    private static final int KIND = 3;
+    private static final int KEY_PREFIX_LENGTH = 3;
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
-    // A publishable key (pk_) can refund nothing, and a line break would end the header that carries it.
+    // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
     private static final Pattern KEY = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
-    /** Refuses what cannot be called, with an {@link IllegalArgumentException} that names the setting and never the key. */
+    /** Throws an {@link IllegalArgumentException} that names the invalid setting and never contains the key. */
     public StripeSettings {
         if (!SCHEMES.contains(String.valueOf(baseUrl.getScheme())) || baseUrl.getHost() == null) {
             throw new IllegalArgumentException("base-url must be an http or https address, not " + baseUrl);
@@ -45,7 +46,7 @@ public record StripeSettings(
         baseUrl = URI.create(baseUrl.toString().replaceFirst("/+$", ""));
     }
 
-    /** With the contract's own timeouts. */
+    /** With the contract's default time-outs. */
     public StripeSettings(URI baseUrl, String account, String apiKey) {
         this(
                 baseUrl,
@@ -60,15 +61,12 @@ public record StripeSettings(
         return KEY.matcher(text).matches();
     }
 
-    /**
-     * Whether {@code account} ends with the mode of {@code apiKey}. To a key of the other mode every payment is unknown, and each refund would
-     * be looked for in vain for a day.
-     */
+    /** Whether {@code account} ends with the mode of {@code apiKey}. A key of the other mode finds none of the account's payments. */
     public static boolean isOfMode(String account, String apiKey) {
-        return account.endsWith(apiKey.startsWith("test_", KIND) ? "/test" : "/live");
+        return account.endsWith(apiKey.startsWith("test_", KEY_PREFIX_LENGTH) ? "/test" : "/live");
     }
 
-    /** Without the key: a record that is printed by accident must not leak it. */
+    /** Omits the API key, so that logging this record cannot leak it. */
     @Override
     public String toString() {
         return "StripeSettings[baseUrl=" + baseUrl + ", account=" + account + "]";

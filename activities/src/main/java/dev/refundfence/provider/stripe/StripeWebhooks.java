@@ -3,20 +3,29 @@ package dev.refundfence.provider.stripe;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
 import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderEvent.About;
+import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Stripe's webhooks. Its library verifies the signature over the raw bytes; what stands in the event is read here, so that an endpoint
- * with a newer version of the API than the library's is understood as long as a refund has its fields.
+ * Reads Stripe's webhooks. Stripe's library only verifies the signature. The event is parsed here, so that an endpoint may use a
+ * newer API version than the library.
  */
 public final class StripeWebhooks implements WebhookReader {
 
@@ -25,7 +34,7 @@ public final class StripeWebhooks implements WebhookReader {
 
     private static final String SIGNATURE = "stripe-signature";
 
-    // The library reads the header without checking its form, and fails on some that have another.
+    // The library does not validate the header's format, and throws on some malformed ones.
     private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)+");
 
     private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
@@ -34,8 +43,10 @@ public final class StripeWebhooks implements WebhookReader {
     private final Clock clock;
 
     /**
-     * @param secrets as Stripe shows them, {@code whsec_…}: one for each endpoint, two while one changes
-     * @throws IllegalArgumentException if one is no secret; it is not in the message
+     * A reader that accepts any of these secrets.
+     *
+     * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
+     * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */
     public StripeWebhooks(List<String> secrets) {
         this(secrets, Clock.systemUTC());
@@ -54,7 +65,7 @@ public final class StripeWebhooks implements WebhookReader {
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text;
         try {
-            // Other bytes could become the same text; then what was verified would not be what was sent.
+            // Decode strictly: otherwise different bytes could give the same text and pass verification.
             text = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(body))
@@ -67,7 +78,7 @@ public final class StripeWebhooks implements WebhookReader {
         if (!signed.matches()) {
             return new Forged("no signature");
         }
-        // The library refuses what is too old, and takes any time to come.
+        // The library rejects old timestamps, but accepts any in the future.
         if (Long.parseLong(signed.group(1)) > clock.instant().getEpochSecond() + TOLERANCE_SECONDS) {
             return new Forged("signed in the future");
         }
@@ -81,6 +92,63 @@ public final class StripeWebhooks implements WebhookReader {
             return Webhook.Signature.verifyHeader(text, header, secret, TOLERANCE_SECONDS, clock);
         } catch (SignatureVerificationException wrong) {
             return false;
+        }
+    }
+
+    /** Parses an authenticated Stripe event, snapshot or thin. */
+    static final class StripeEvents {
+        private StripeEvents() {}
+
+        static WebhookMessage read(String text) {
+            StripeBody event = StripeBody.of(text);
+            String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
+            String type = event.string("type").replaceFirst("^v1\\.", "");
+            StripeBody object = event.ofEvent();
+            if (type.startsWith("charge.dispute.")) {
+                return dispute(object).orElseGet(() -> unreadable(id, event, "unreadable_dispute"));
+            }
+            boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
+            StripeEntry refund = object.entry();
+            if (refund != null && (aboutRefund || type.equals("charge.refunded"))) {
+                return new Authentic(new ProviderEvent(
+                        id,
+                        new About(refund.providerKey(), refund.id()),
+                        order -> StripeReplies.toEvent(order, refund),
+                        object.reply("no_status")));
+            }
+            if (!aboutRefund) {
+                return new WebhookMessage.Ignored();
+            }
+            String relatedId = event.string("related_object", "id");
+            return isId(relatedId)
+                    ? new Authentic(ProviderEvent.changed(id, relatedId))
+                    : unreadable(id, event, "unreadable_event");
+        }
+
+        /** Empty if the dispute names no payment, as in a thin event. */
+        private static Optional<WebhookMessage> dispute(StripeBody dispute) {
+            List<String> payments = Stream.of("payment_intent", "charge")
+                    .map(dispute::idIn)
+                    .filter(StripeEvents::isId)
+                    .toList();
+            if (payments.isEmpty() || !isId(dispute.string("id"))) {
+                return Optional.empty();
+            }
+            String status = dispute.string("status");
+            // An inquiry takes no money, and a refund is the usual way to end it.
+            return Optional.of(
+                    status.startsWith("warning_")
+                            ? new WebhookMessage.Ignored()
+                            : new WebhookMessage.Disputed(
+                                    new Dispute(dispute.string("id"), payments, status.equals("won"))));
+        }
+
+        private static WebhookMessage unreadable(String id, StripeBody event, String why) {
+            return new Authentic(new ProviderEvent(id, About.NONE, order -> new Unknown(why), event.reply(why)));
+        }
+
+        private static boolean isId(String text) {
+            return StripeBody.ID.matcher(text).matches();
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Stripe as a provider: refunds of payment intents and charges, through its own library and one request at a time. */
+/** The adapter for Stripe, which refunds payment intents and charges. */
 @NullMarked
 package dev.refundfence.provider.stripe;
 

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.RawServer;
 import dev.refundfence.provider.RawServer.Reaction;
+import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;

@@ -8,7 +8,7 @@ import static dev.refundfence.provider.ledger.LedgerOrders.order;
 import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.RawServer;
 import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.refund.ProviderContract.LookupPromise;

@@ -3,7 +3,7 @@ package dev.refundfence.provider.paper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
@@ -45,12 +45,12 @@ final class PaperGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        return PaperAnswers.toSend(order, exchange("POST", "/refunds", order.sentRequest()));
+        return PaperReplies.toSend(order, exchange("POST", "/refunds", order.sentRequest()));
     }
 
     @Override
     public ProviderResult lookUp(CallOrder order, Way way) {
-        return PaperAnswers.toLookUp(order, exchange("GET", "/refunds/" + order.providerKey(), ""));
+        return PaperReplies.toLookUp(order, exchange("GET", "/refunds/" + order.providerKey(), ""));
     }
 
     private HttpResult exchange(String method, String path, String body) {

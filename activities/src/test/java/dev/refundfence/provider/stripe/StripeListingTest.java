@@ -6,8 +6,8 @@ import static dev.refundfence.provider.stripe.StripeOrders.page;
 import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
@@ -31,7 +31,7 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return new StripeListing(order(null), last -> new Answered(200, null, left.remove())).read(pages.length);
+        return StripeReplies.fromList(order(null), pages.length, last -> new Replied(200, null, left.remove()));
     }
 
     @Test

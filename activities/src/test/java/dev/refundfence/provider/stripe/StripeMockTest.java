@@ -3,7 +3,7 @@ package dev.refundfence.provider.stripe;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract.Way;

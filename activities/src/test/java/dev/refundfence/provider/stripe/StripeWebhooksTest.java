@@ -10,6 +10,7 @@ import com.stripe.net.Webhook;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.stripe.StripeWebhooks.StripeEvents;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;

@@ -25,7 +25,7 @@ import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.workflow.contract.CallLimits;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

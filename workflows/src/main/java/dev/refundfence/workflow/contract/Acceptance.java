@@ -2,23 +2,22 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.refund.RefusalCode;
 
-/** What an order service hears when it asks for a refund. Once something is stored, asking again with the same order means the same for ever. */
+/** The result of requesting a refund. Once a request is stored, repeating it gives an equivalent result. */
 public sealed interface Acceptance {
 
-    /** The refund is stored and its amount reserved: it will be carried out once, whatever happens to anybody. Of all who ask, at most one hears this. */
+    /** The refund is stored, its amount is reserved, and it will be paid at most once. At most one request gets this result. */
     record Accepted() implements Acceptance {}
 
-    /** The same refund was asked for before, and is as good as accepted now. {@code state}: where it stood when that was looked up. */
+    /** The same refund was accepted before; treat this like {@link Accepted}. {@code state}: its state when it was read. */
     record AlreadyAccepted(String state) implements Acceptance {}
 
-    /** The operation key was used for another refund before. Nothing was stored: this is a defect of the caller. */
+    /** The operation key was already used for a different refund, which is a bug in the caller. Nothing was stored. */
     record Conflict(String message) implements Acceptance {}
 
     /**
-     * Refused. If the code {@linkplain RefusalCode#isStored() is stored}, no money will ever move for this key. Any other refusal left nothing
-     * behind, and the same order may be accepted later: whoever wants to give the money back must ask again with this key, never with another.
+     * Refused. If the code {@linkplain RefusalCode#isStored() is stored}, no money will ever move for this key. Any other refusal
+     * stored nothing, and the same order may be accepted later: retry with the same key, never a new one.
      *
-     * @param code why
      * @param message names the field and the fix
      */
     record Refused(RefusalCode code, String message) implements Acceptance {}

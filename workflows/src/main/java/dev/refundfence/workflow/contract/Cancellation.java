@@ -2,22 +2,22 @@ package dev.refundfence.workflow.contract;
 
 import java.time.Duration;
 
-/** What an order service hears when it takes a refund back. */
+/** The result of cancelling a refund. */
 public sealed interface Cancellation {
 
-    /** No money moved and none will for this key; the amount may be refunded under another. Also the answer to a repeated cancel. */
+    /** No money moved or will move for this key, and the amount may be refunded under another. Also the result of a repeat. */
     record Cancelled() implements Cancellation {}
 
-    /** A send was begun once, whatever came of it: the refund takes its course. {@code state}: where it stands now. */
+    /** Too late: a send has begun, whatever its outcome. {@code state}: the refund's current state. */
     record AlreadyBegun(String state) implements Cancellation {}
 
-    /** Somebody holds the refund at this moment. Ask again after {@code retryAfter}; zero means at once. */
+    /** The refund is claimed or in review. Try again after {@code retryAfter}; zero means at once. */
     record InProgress(Duration retryAfter) implements Cancellation {}
 
-    /** It ended before, and otherwise. {@code state}: how. */
+    /** The refund is already closed, in {@code state}. */
     record Closed(String state) implements Cancellation {}
 
-    /** This caller has no refund of that key, and none was made by asking. */
+    /** This caller has no refund with that key. Nothing was stored. */
     record NotFound() implements Cancellation {}
 
     /** The client lacks this scope's secret. Nothing was cancelled. */

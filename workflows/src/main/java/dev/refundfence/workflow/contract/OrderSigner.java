@@ -1,19 +1,28 @@
 package dev.refundfence.workflow.contract;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import javax.crypto.Cipher;
 import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Signs what a caller asks for through Temporal, with the secret that it also has for HTTP: HMAC-SHA256 over the kind of order, its scope and
- * its meaning, in hex (docs/signed-requests.md). Immutable and thread-safe.
+ * Signs orders that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex over the kind of order, its
+ * scope and its fields (docs/signed-requests.md). Immutable and thread-safe.
  */
 public final class OrderSigner {
 
@@ -32,7 +41,7 @@ public final class OrderSigner {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /** The signature that asks for this refund. Reason, priority and metadata are not covered. */
+    /** The signature that requests this refund. Reason, priority and metadata are not covered. */
     public String refund(RefundRequest request) {
         return sign(
                 "refund",
@@ -72,12 +81,12 @@ public final class OrderSigner {
         return TextCipher.decrypt(order, textKey(order));
     }
 
-    // One key for each order, so that no text can be moved to another.
+    // One key per order, so that a ciphertext cannot be moved to another order.
     private byte[] textKey(RefundOrder order) {
         return HexFormat.of().parseHex(sign("text", String.valueOf(order.signature())));
     }
 
-    // No field of a well-formed order holds a line feed, and no signed HTTP request begins with this first line.
+    // No field of a well-formed order contains a line feed, and no signed HTTP request begins with this first line.
     private String sign(String... fields) {
         String text = "refund-fence order v1\n" + String.join("\n", fields);
         try {
@@ -86,6 +95,57 @@ public final class OrderSigner {
             return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
+        }
+    }
+
+    /** Encrypts an order's reason and metadata: AES-256-GCM over JSON, written as base64 of nonce and ciphertext. Thread-safe. */
+    private static final class TextCipher {
+        private static final int NONCE_BYTES = 12;
+        private static final int TAG_BITS = 128;
+        private static final SecureRandom RANDOM = new SecureRandom();
+        private static final ObjectMapper JSON = new ObjectMapper();
+
+        private record Text(
+                @Nullable String reason, @Nullable Map<String, String> metadata) {}
+
+        private TextCipher() {}
+
+        static RefundOrder encrypt(RefundOrder order, byte[] key) {
+            byte[] nonce = new byte[NONCE_BYTES];
+            RANDOM.nextBytes(nonce);
+            try {
+                byte[] text = cipher(Cipher.ENCRYPT_MODE, key, nonce)
+                        .doFinal(JSON.writeValueAsBytes(new Text(order.reason(), order.metadata())));
+                byte[] both = ByteBuffer.allocate(NONCE_BYTES + text.length)
+                        .put(nonce)
+                        .put(text)
+                        .array();
+                return order.withText(null, null, Base64.getEncoder().encodeToString(both));
+            } catch (GeneralSecurityException | IOException e) {
+                throw new IllegalStateException("reason and metadata could not be encrypted", e);
+            }
+        }
+
+        /** Empty if the text is damaged or was encrypted with another key. */
+        static Optional<RefundOrder> decrypt(RefundOrder order, byte[] key) {
+            try {
+                byte[] both = Base64.getDecoder().decode(String.valueOf(order.encryptedText()));
+                if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+                    return Optional.empty();
+                }
+                byte[] json =
+                        cipher(Cipher.DECRYPT_MODE, key, both).doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
+                return Optional.ofNullable(JSON.readValue(json, Text.class))
+                        .map(text -> order.withText(text.reason(), text.metadata(), null));
+            } catch (GeneralSecurityException | IOException | IllegalArgumentException unreadable) {
+                return Optional.empty();
+            }
+        }
+
+        private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+            return cipher;
         }
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment that was captured and may be refunded later, as an order service registers it: plain fields, not yet judged.
+ * A captured payment as a caller registers it, not yet validated.
  *
  * @param scope the caller; {@code a-z 0-9 -}, at most 64 characters
  * @param paymentId the caller's own id of the payment
@@ -38,7 +38,7 @@ public record PaymentOrder(
         this(scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null);
     }
 
-    /** The same with that signature; null for none. */
+    /** A copy with that signature; null for none. */
     public PaymentOrder signed(@Nullable String signature) {
         return new PaymentOrder(
                 scope, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, signature);

@@ -8,32 +8,27 @@ import dev.refundfence.refund.Scope;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The one place that judges whether a payment's registration is well formed. Stateless and safe for any thread. */
+/** Validates the format of payment orders. Thread-safe. */
 public final class PaymentOrders {
 
-    // As long as their columns, and nothing that a log or a terminal would stumble over.
+    // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
     private static final Pattern PROVIDER = Pattern.compile("[a-z0-9-]{1,32}");
     private static final Pattern ACCOUNT = Pattern.compile("[\\x21-\\x7e]{1,128}");
     private static final Pattern PROVIDER_PAYMENT_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
     private PaymentOrders() {}
 
-    /** What a registration turned out to be. */
-    public sealed interface Judged {}
+    /** The result of {@link #parse}. */
+    public sealed interface ParseResult {}
 
-    /** Well formed. Whether its provider is configured and its id is free is for the store to say. */
-    public record Parsed(PaymentRequest request) implements Judged {}
+    /** Well formed. The store still checks that the provider is configured and the id is free. */
+    public record Parsed(PaymentRequest request) implements ParseResult {}
 
-    /**
-     * Malformed.
-     *
-     * @param code why
-     * @param message names the field and the fix
-     */
-    public record Refused(PaymentRefusal code, String message) implements Judged {}
+    /** Malformed. {@code message} names the field and the fix. */
+    public record Refused(PaymentRefusal code, String message) implements ParseResult {}
 
-    /** Judges the fields in the documented order; the first fault is the answer. Nothing throws. */
-    public static Judged parse(PaymentOrder order) {
+    /** Checks the fields in the documented order and returns the first error. Never throws. */
+    public static ParseResult parse(PaymentOrder order) {
         Refused fault = bodyFault(order);
         if (fault == null) {
             fault = moneyFault(order);
@@ -87,7 +82,7 @@ public final class PaymentOrders {
         return new Refused(PaymentRefusal.BODY_INVALID, message);
     }
 
-    // An order is read from JSON, so that a field can be missing whatever its declared type says.
+    // An order is read from JSON, so any field can be null despite its declared type.
     private static boolean isMissing(@Nullable Object field) {
         return field == null;
     }

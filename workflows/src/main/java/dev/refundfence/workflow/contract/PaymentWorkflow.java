@@ -1,16 +1,62 @@
 package dev.refundfence.workflow.contract;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.refundfence.refund.PaymentRefusal;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Registers one payment. Every call is a run of its own, see {@link WorkflowIds#newOf}: an older run would answer for an older order, and the
- * database knows by itself what was registered before.
+ * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newOf}), because an earlier run would return an
+ * earlier order's result. The database detects repeats.
  */
 @WorkflowInterface
 public interface PaymentWorkflow {
 
-    /** Stores the payment, or says what its id stands for. */
+    /** Stores the payment, or compares it with the one already stored under its id. */
     @WorkflowMethod
     RegisterResult register(PaymentOrder order);
+
+    /** Registers payments. Safe to retry. */
+    @ActivityInterface
+    interface PaymentActivity {
+
+        /** Stores the payment, or compares it with the one already stored under its id. */
+        @ActivityMethod(name = "register")
+        RegisterResult register(PaymentOrder order);
+    }
+
+    /**
+     * The result of registering a payment, in plain fields that any data converter can read. {@link RefundClient} converts it to a
+     * {@link Registration}.
+     *
+     * @param answer {@code registered}, {@code same} or {@code refused}
+     * @param code the refusal's code; null unless refused
+     * @param message null unless refused
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RegisterResult(
+            String answer, @Nullable String code, @Nullable String message) {
+
+        /** Stored now. */
+        public static final String REGISTERED = "registered";
+
+        /** The same payment was registered before. */
+        public static final String SAME = "same";
+
+        /** Nothing was stored. */
+        public static final String REFUSED = "refused";
+
+        /** Stored now, or before. */
+        public static RegisterResult of(String answer) {
+            return new RegisterResult(answer, null, null);
+        }
+
+        /** Not stored. {@code message} names the field and the fix. */
+        public static RegisterResult refused(PaymentRefusal code, String message) {
+            return new RegisterResult(REFUSED, code.word(), message);
+        }
+    }
 }

@@ -9,20 +9,21 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
+import java.time.Duration;
 import java.util.UUID;
 
 /**
- * The steps of a refund, run as local activities. Each checks the fence itself, so that Temporal may run it twice or late. The four writes
- * are one transaction under four names: it judges the stored evidence again, and its answer says what it did.
+ * The steps of a refund, run as local activities. Each checks the fence itself, so Temporal may run it twice or late. The four
+ * writes are the same transaction under four names: it decides again from the stored evidence and returns what it did.
  */
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Stores the order and reserves its amount, or answers what was stored before; of an order that only names a refund, just that. */
+    /** Stores the order and reserves its amount, or returns what is already stored. For {@link RefundOrder#stored} it only reads. */
     @ActivityMethod(name = "accept")
     AcceptAnswer accept(RefundOrder order);
 
-    /** Takes a refund back of which nothing was ever sent. {@code stored} only names it, see {@link RefundOrder#stored}. */
+    /** Cancels a refund that was never sent. {@code stored} only names it, see {@link RefundOrder#stored}. */
     @ActivityMethod(name = "cancel")
     CancelAnswer cancel(RefundOrder stored);
 
@@ -30,15 +31,15 @@ public interface RefundActivities {
     @ActivityMethod(name = "replaceRun")
     void replaceRun();
 
-    /** Raises the attempt if a call is due and the provider's budget has room. {@code claimId}: random; the same for every retry. */
+    /** Increments the attempt if a call is due and the rate limit allows it. {@code claimId}: random, and the same in every retry. */
     @ActivityMethod(name = "claim")
     ClaimAnswer claim(RefundKey key, UUID claimId);
 
-    /** Orders the refund at the provider, if the fence still holds and this claim has not called yet. */
+    /** Sends the refund to the provider, if the fence still holds and this claim has not called yet. */
     @ActivityMethod(name = "send")
     CallReport send(Fence fence);
 
-    /** Asks the provider what became of the refund, under the same conditions as {@code send}. */
+    /** Looks the refund up at the provider, under the same conditions as {@code send}. */
     @ActivityMethod(name = "reconcile")
     CallReport reconcile(Fence fence);
 
@@ -46,7 +47,7 @@ public interface RefundActivities {
     @ActivityMethod(name = "complete")
     WriteAnswer complete(Fence fence);
 
-    /** Gives the claim back until the next call is due. */
+    /** Releases the claim until the next call is due. */
     @ActivityMethod(name = "reschedule")
     WriteAnswer reschedule(Fence fence);
 
@@ -54,7 +55,41 @@ public interface RefundActivities {
     @ActivityMethod(name = "fail")
     WriteAnswer fail(Fence fence);
 
-    /** Hands the refund to a person. */
+    /** Opens a review for an operator. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
+
+    /** The only activity on a provider's gate ({@link TaskQueues#gate}), where refunds wait while the rate limit is reached. */
+    @ActivityInterface
+    interface GateActivity {
+        /** Like {@link RefundActivities#claim}, for a refund that has passed the gate. */
+        @ActivityMethod(name = "claim")
+        ClaimAnswer claim(RefundKey key, UUID claimId);
+    }
+
+    /** The time-outs of a call. */
+    final class CallLimits {
+        /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
+        public static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
+
+        /** After this the workflow continues without the call's result. */
+        public static final Duration START_TO_CLOSE = Duration.ofSeconds(60);
+
+        /** The longest lease that may be configured: a call ends within its lease, and storing the reply may take 20 s more. */
+        public static final Duration LONGEST_LEASE = START_TO_CLOSE.minusSeconds(25);
+
+        private CallLimits() {}
+    }
+
+    /** The types of activity failures, which retry policies and operators see instead of class names. */
+    final class FailureTypes {
+
+        /** The database was unreachable or rolled the step back. A retry is safe. */
+        public static final String DATABASE = "DatabaseUnavailable";
+
+        /** The connection was lost during COMMIT. A retry with the same claim id or fence finds out whether it committed. */
+        public static final String COMMIT_UNKNOWN = "CommitUnknown";
+
+        private FailureTypes() {}
+    }
 }

@@ -6,6 +6,10 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.RefundRuns.Deadline;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowServiceException;
@@ -16,66 +20,67 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an order service asks for refunds.
+ * The client with which an order service requests refunds.
  *
- * <p><b>The operation key</b> names one decision to refund. Make it when the refund is decided, store it with that decision, and only then
- * call: a repeat after any crash then asks for the same refund, and nothing is paid twice. A key that is made anew for each try is a new
- * refund for each try.
+ * <p><b>The operation key</b> is the idempotency key of one refund. Create it when the refund is decided, store it with that
+ * decision, and only then call this client. A retry after a crash then requests the same refund. A new key on each retry would
+ * create a new refund each time.
  *
- * <p><b>Every call may be repeated</b>, and repeating it with the same arguments is the answer to every {@link WorkflowException}. What is
- * likely to pass is repeated here already: a Temporal server that is away, restarting or busy, and a run that closes while it is asked. After a minute without
- * an answer, or at once where Temporal refuses (no such namespace, no permission), a {@link WorkflowServiceException} comes. What was asked
- * for may come true all the same.
+ * <p><b>Every method may be repeated</b>: after a {@link WorkflowException}, call it again with the same arguments. The client
+ * already retries while Temporal is unavailable or busy, and when a run closes during a request. It throws
+ * {@link WorkflowServiceException} after a minute without a response, or at once if Temporal refuses (unknown namespace, no
+ * permission). The request may still take effect.
  *
- * <p><b>MySQL answers</b>, not Temporal's memory: also of a refund that closed years ago, and whose runs Temporal has forgotten. Such a
- * question is a short run of its own, so that it needs a worker.
+ * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Reading such a refund
+ * starts a short run, which needs a worker.
  *
- * <p><b>While a refund's provider is being called</b>, its run hears nothing: a status, a cancel or a request that arrives then
- * may wait until the call ends. The request that started the run, and its repeats, do not.
+ * <p><b>During a call to the provider</b>, a status, cancel or request for that refund may wait until the call ends. The request
+ * that started the run, and its repeats, do not wait.
  *
- * <p>Thread-safe. Works with Temporal's default data converter. Scopes and keys that no refund can have are refused with an
- * {@link IllegalArgumentException}, except in orders: there they are an answer.
+ * <p>Thread-safe. Works with Temporal's default data converter. A malformed scope or key throws {@link IllegalArgumentException},
+ * except in an order, where it gives a refusal.
  */
 public final class RefundClient {
 
     private static final System.Logger LOG = System.getLogger(RefundClient.class.getName());
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration BETWEEN_RUNS = Duration.ofSeconds(1);
 
-    private static final Duration AT_A_TIME = Duration.ofDays(1);
+    private static final Duration AWAIT_INTERVAL = Duration.ofDays(1);
 
-    // How runs end that were started for an order that came to nothing. They say nothing of the refund itself.
-    private static final Set<String> ABOUT_AN_ORDER =
+    // Results of runs whose order was not stored. They say nothing about the refund with that key.
+    private static final Set<String> ORDER_NOT_STORED =
             Set.of(RefundResult.REFUSED, RefundResult.CONFLICT, RefundResult.NOT_FOUND);
 
     private final RefundRuns runs;
     private final @Nullable OrderSigner signer;
 
     /**
-     * Asks through {@code client}, whose namespace must be the one that the refund workers serve, and signs every order.
+     * Creates a client that signs every order. {@code client} must use the refund workers' namespace.
      *
      * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
      * @throws IllegalArgumentException if the secret has fewer than 32 bytes
      */
     public RefundClient(WorkflowClient client, String secret) {
-        this(client, new OrderSigner(secret), PATIENCE);
-    }
-
-    /** Signs nothing, and leaves reason and metadata out. It can look, wait and pass on signed orders; unsigned ones need {@code refunds.allow-unsigned-orders}. */
-    public RefundClient(WorkflowClient client) {
-        this(client, null, PATIENCE);
-    }
-
-    /** For tests, which have no minute. */
-    RefundClient(WorkflowClient client, @Nullable OrderSigner signer, Duration patience) {
-        this.runs = new RefundRuns(client, patience);
-        this.signer = signer;
+        this(client, new OrderSigner(secret), TIMEOUT);
     }
 
     /**
-     * Makes a captured payment known, so that it can be refunded. Once is enough; again is harmless.
+     * Creates a client that signs nothing and omits reason and metadata. It can read, wait and forward signed orders; unsigned
+     * orders need {@code refunds.allow-unsigned-orders}.
      */
+    public RefundClient(WorkflowClient client) {
+        this(client, null, TIMEOUT);
+    }
+
+    /** For tests, which need a shorter time-out. */
+    RefundClient(WorkflowClient client, @Nullable OrderSigner signer, Duration timeout) {
+        this.runs = new RefundRuns(client, timeout);
+        this.signer = signer;
+    }
+
+    /** Registers a captured payment, so that it can be refunded. Safe to repeat. */
     public Registration register(PaymentOrder payment) {
         return switch (PaymentOrders.parse(payment)) {
             case PaymentOrders.Refused r -> new Registration.Refused(r.code(), r.message());
@@ -87,63 +92,61 @@ public final class RefundClient {
         };
     }
 
-    /**
-     * Asks for a refund and waits until it is stored or refused, not until it is carried out. A malformed order is refused without a call.
-     */
+    /** Requests a refund and waits until it is stored or refused, not until it is paid. A malformed order is refused locally. */
     public Acceptance request(RefundOrder order) {
         return switch (RefundOrders.parse(order)) {
             case RefundOrders.Refused r -> new Acceptance.Refused(r.code(), r.message());
             case RefundOrders.Parsed p ->
-                freshAnswer(signer == null ? withoutText(order) : signer.protect(order, p.request()), p.request());
+                acceptFresh(signer == null ? withoutText(order) : signer.protect(order, p.request()), p.request());
         };
     }
 
     /**
-     * Waits until the refund is closed, however long that takes: in review it takes as long as a person takes.
+     * Waits without a time-out until the refund is closed. That includes any time in review.
      *
      * @return how it ended; {@link RefundResult#NOT_FOUND} at once if this caller has no such refund
      */
     public RefundResult await(String scope, String operationKey) {
         while (true) {
             try {
-                return await(scope, operationKey, AT_A_TIME);
+                return await(scope, operationKey, AWAIT_INTERVAL);
             } catch (TimeoutException stillOpen) {
-                // Wait on.
+                // Keep waiting.
             }
         }
     }
 
     /**
-     * Waits until the refund is closed, but not for ever.
+     * Waits until the refund is closed, or {@code atMost} has passed.
      *
      * @param atMost how long to wait; more than zero
      * @return how it ended; {@link RefundResult#NOT_FOUND} at once if this caller has no such refund
-     * @throws TimeoutException when the refund is still open then; it goes on all the same
+     * @throws TimeoutException if the refund is still open; its processing continues
      */
     public RefundResult await(String scope, String operationKey, Duration atMost) throws TimeoutException {
         RefundKey key = key(scope, operationKey);
-        TimeLimit limit = TimeLimit.of(atMost);
+        Deadline deadline = Deadline.of(atMost);
         while (true) {
-            RefundResult result = runs.result(key, limit);
-            if (result != null && !ABOUT_AN_ORDER.contains(result.state())) {
+            RefundResult result = runs.result(key, deadline);
+            if (result != null && !ORDER_NOT_STORED.contains(result.state())) {
                 return result;
             }
-            if (isNotFound(runs.recall(key))) {
+            if (isNotFound(runs.readStored(key))) {
                 return new RefundResult(RefundResult.NOT_FOUND, null, null);
             }
-            limit.pause(BETWEEN_RUNS);
+            deadline.pause(BETWEEN_RUNS);
         }
     }
 
-    /** Where a refund stands; {@link RefundResult#NOT_FOUND} as its state if this caller has none of that key. */
+    /** The refund's current status. Its state is {@link RefundResult#NOT_FOUND} if this caller has no refund with that key. */
     public RefundView status(String scope, String operationKey) {
         RefundKey key = key(scope, operationKey);
         RefundView open = runs.openView(key);
         if (open != null && !open.state().equals(RefundView.UNACCEPTED)) {
             return open;
         }
-        // From the update's answer: a query after it would wait for the call that the new run goes on to.
-        AcceptResult stored = runs.recall(key);
+        // Use the update's result: a query after it would wait for the new run's provider call.
+        AcceptResult stored = runs.readStored(key);
         if (stored.refund() != null) {
             return stored.refund();
         }
@@ -152,7 +155,7 @@ public final class RefundClient {
                 : new RefundView(String.valueOf(stored.state()), null, 0, stored.code(), null);
     }
 
-    /** Takes a refund back, which works as long as nothing of it was ever sent to the provider. */
+    /** Cancels a refund. This succeeds only before its first send has begun. */
     public Cancellation cancel(String scope, String operationKey) {
         RefundKey key = key(scope, operationKey);
         CancelResult result = runs.cancel(key, signer == null ? null : signer.cancel(key));
@@ -163,7 +166,7 @@ public final class RefundClient {
             case CancelResult.CLOSED -> new Cancellation.Closed(String.valueOf(result.state()));
             case CancelResult.NOT_FOUND -> new Cancellation.NotFound();
             case CancelResult.SIGNATURE_INVALID -> new Cancellation.SignatureInvalid();
-            default -> throw tooOld(result.answer(), key);
+            default -> throw unknownResult(result.answer(), key);
         };
     }
 
@@ -178,17 +181,17 @@ public final class RefundClient {
         return order.withText(null, null, order.encryptedText());
     }
 
-    private Acceptance freshAnswer(RefundOrder order, RefundRequest request) {
-        // Anybody can compute the hash, and could leave the answer to another question under it beforehand.
-        Acceptance answer = ask(order, request, Objects.requireNonNullElse(order.signature(), request.hash()));
-        // To an update id that it has seen, Temporal repeats its old answer even after the run has closed. A refusal
-        // that was not stored may be out of date by now (the payment may have become known), so that it is asked for
-        // under an id of its own.
+    private Acceptance acceptFresh(RefundOrder order, RefundRequest request) {
+        // Prefer the signature as update id: anyone can compute the hash and use it first for a different update.
+        Acceptance answer = accept(order, request, Objects.requireNonNullElse(order.signature(), request.hash()));
+        // Temporal replays the result of a known update id, even after the run has closed. An unstored refusal may be
+        // outdated
+        // (the payment may be registered by now), so repeat the request with a new id.
         boolean mayBeOld = answer instanceof Acceptance.Refused r && !r.code().isStored();
-        return mayBeOld ? ask(order, request, request.hash() + "/" + RefundRuns.freshId()) : answer;
+        return mayBeOld ? accept(order, request, request.hash() + "/" + RefundRuns.freshId()) : answer;
     }
 
-    private Acceptance ask(RefundOrder order, RefundRequest request, String updateId) {
+    private Acceptance accept(RefundOrder order, RefundRequest request, String updateId) {
         AcceptResult result = runs.accept(order, RefundStarts.options(request), updateId);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
@@ -196,7 +199,7 @@ public final class RefundClient {
             case AcceptResult.CONFLICT -> new Acceptance.Conflict(String.valueOf(result.message()));
             case AcceptResult.REFUSED ->
                 new Acceptance.Refused(RefusalCode.of(String.valueOf(result.code())), String.valueOf(result.message()));
-            default -> throw tooOld(result.answer(), request.key());
+            default -> throw unknownResult(result.answer(), request.key());
         };
     }
 
@@ -210,7 +213,7 @@ public final class RefundClient {
             case RegisterResult.SAME -> new Registration.Same();
             case RegisterResult.REFUSED ->
                 refused(PaymentRefusal.of(String.valueOf(result.code())), String.valueOf(result.message()));
-            default -> throw tooOld(result.answer(), "payment " + payment.scope() + "/" + payment.paymentId());
+            default -> throw unknownResult(result.answer(), "payment " + payment.scope() + "/" + payment.paymentId());
         };
     }
 
@@ -220,7 +223,7 @@ public final class RefundClient {
                 : new Registration.Refused(code, message);
     }
 
-    private static IllegalStateException tooOld(String answer, Object about) {
+    private static IllegalStateException unknownResult(String answer, Object about) {
         return new IllegalStateException(
                 "the refund workers answered " + answer + ", which this client is too old to know; " + about);
     }

@@ -1,23 +1,34 @@
 package dev.refundfence.workflow.contract;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
+import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How workers write what crosses Temporal: plain JSON, readable in the UI. What an order service sends and reads has no sealed types,
- * so that its own client may keep Temporal's default converter.
+ * The workers' data converter: plain JSON that is readable in the UI. What an order service sends and receives has no sealed
+ * types, so it can keep Temporal's default converter.
  *
- * <p>Unknown properties are ignored: rules and records grow while a refund waits for weeks. What clients read says so by annotation,
- * because Temporal's default converter refuses them.
+ * <p>Unknown properties are ignored, because records may gain fields while a refund waits for weeks. The records that clients
+ * read are also annotated for this, because Temporal's default converter rejects unknown properties.
  */
 public final class RefundDataConverter {
 
@@ -56,6 +67,56 @@ public final class RefundDataConverter {
                 }
                 return null;
             }
+        }
+    }
+
+    /**
+     * Writes a record that implements a sealed interface with its simple name in the property {@code type}, and reads it back. This
+     * replaces Jackson annotations, which the {@code refund} package cannot have.
+     */
+    private static final class SealedTypes extends NopAnnotationIntrospector {
+
+        private static final long serialVersionUID = 1L;
+
+        /** No serialized record may have a component of this name. */
+        static final String PROPERTY = "type";
+
+        private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.construct(
+                JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, PROPERTY, null, false, true);
+
+        @Override
+        public @Nullable TypeResolverBuilder<?> findTypeResolver(
+                MapperConfig<?> config, AnnotatedClass annotated, JavaType baseType) {
+            Class<?> type = annotated.getRawType();
+            return isSealed(type) || isCaseOfSealed(type) ? new StdTypeResolverBuilder(BY_NAME) : null;
+        }
+
+        @Override
+        public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
+            Class<?> type = annotated.getRawType();
+            if (!isSealed(type)) {
+                return null;
+            }
+            return Arrays.stream(type.getPermittedSubclasses())
+                    .map(permitted -> new NamedType(permitted, permitted.getSimpleName()))
+                    .toList();
+        }
+
+        @Override
+        public @Nullable String findTypeName(AnnotatedClass annotated) {
+            Class<?> type = annotated.getRawType();
+            return isCaseOfSealed(type) ? type.getSimpleName() : null;
+        }
+
+        // Only interfaces whose cases are all records: the JDK has sealed interfaces too, and String implements one.
+        private static boolean isSealed(Class<?> type) {
+            return type.isInterface()
+                    && type.isSealed()
+                    && Arrays.stream(type.getPermittedSubclasses()).allMatch(Class::isRecord);
+        }
+
+        private static boolean isCaseOfSealed(Class<?> type) {
+            return type.isRecord() && Arrays.stream(type.getInterfaces()).anyMatch(SealedTypes::isSealed);
         }
     }
 }

@@ -10,10 +10,10 @@ import dev.refundfence.refund.Scope;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The one place that judges whether an order is well formed. Stateless and safe for any thread. */
+/** Validates and converts refund orders. Thread-safe. */
 public final class RefundOrders {
 
-    /** The longest reason that a refund keeps. */
+    /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON = 500;
 
     private static final int FIRST_PRIORITY = 1;
@@ -21,25 +21,20 @@ public final class RefundOrders {
 
     private RefundOrders() {}
 
-    /** What an order turned out to be. */
-    public sealed interface Judged {}
+    /** The result of {@link #parse}. */
+    public sealed interface ParseResult {}
 
-    /** Well formed. Whether circumstances allow it is acceptance's to say. */
-    public record Parsed(RefundRequest request) implements Judged {}
+    /** Well formed. Acceptance still checks it against the payment. */
+    public record Parsed(RefundRequest request) implements ParseResult {}
 
-    /**
-     * Malformed: refused without being stored.
-     *
-     * @param code why
-     * @param message names the field and the fix
-     */
-    public record Refused(RefusalCode code, String message) implements Judged {}
+    /** Malformed, and refused without being stored. {@code message} names the field and the fix. */
+    public record Refused(RefusalCode code, String message) implements ParseResult {}
 
     /**
-     * Judges the fields in the order in which the refusal codes are documented; the first fault is the answer. Nothing throws. The amount is
-     * judged by acceptance: a caller whose key is taken, or whose payment is unknown, must hear that first.
+     * Checks the fields in the order of {@link RefusalCode} and returns the first error. Never throws. Acceptance checks the
+     * amount later, because a key conflict or an unknown payment takes precedence.
      */
-    public static Judged parse(RefundOrder order) {
+    public static ParseResult parse(RefundOrder order) {
         Refused fault = keyFault(order);
         if (fault == null) {
             fault = bodyFault(order);
@@ -61,20 +56,20 @@ public final class RefundOrders {
                 extras.metadata());
     }
 
-    /** The refund that an order only names, see {@link RefundOrder#stored}; null for one that asks for money, and for an impossible name. */
+    /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */
     public static @Nullable RefundKey storedKey(RefundOrder order) {
         boolean onlyNames = order.signed(null).equals(RefundOrder.stored(order.scope(), order.operationKey()));
         return onlyNames && keyFault(order) == null ? key(order) : null;
     }
 
-    /** For people, whatever stands in the order: {@code 12.50 EUR of pay-1001}, or the refund's own name where the order says no more. */
-    public static String words(RefundOrder order) {
+    /** Describes any order, even a malformed one: {@code 12.50 EUR of pay-1001}, or the key if it only names a refund. */
+    public static String describe(RefundOrder order) {
         return storedKey(order) == null
                 ? amount(order) + " of " + order.paymentId()
                 : order.scope() + "/" + order.operationKey();
     }
 
-    /** For people, whatever stands in the order: {@code 12.50 EUR}, or the bare numbers where the currency is none that this JDK knows. */
+    /** The amount for display: {@code 12.50 EUR}, or minor units if the currency is unknown. */
     public static String amount(RefundOrder order) {
         return isMissing(order.currency()) || !Money.isCurrency(order.currency())
                 ? order.amountMinor() + " minor units of " + order.currency()
@@ -132,7 +127,7 @@ public final class RefundOrders {
         return new Refused(RefusalCode.BODY_INVALID, message);
     }
 
-    // An order is read from JSON, so that a field can be missing whatever its declared type says.
+    // An order is read from JSON, so any field can be null despite its declared type.
     private static boolean isMissing(@Nullable Object field) {
         return field == null;
     }

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a workflow ended.
  *
- * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} when nothing was stored;
- *     {@code conflict} when this run's order met a key that belongs to another order, of which it says nothing
+ * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} if nothing was stored;
+ *     {@code conflict} if the key belongs to a different order
  * @param providerRefundId the provider's id; null unless the money moved
- * @param code why not: a refusal's code or the provider's; null unless it failed or was refused
+ * @param code the refusal's or the provider's code; null unless it failed or was refused
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundResult(
@@ -17,12 +17,12 @@ public record RefundResult(
         @Nullable String providerRefundId,
         @Nullable String code) {
 
-    /** The state word of a question about a refund that this caller does not have. */
+    /** The state if this caller has no such refund. */
     public static final String NOT_FOUND = "not_found";
 
-    /** The state word of an order that was refused before anything was stored. */
+    /** The state of an order that was refused and not stored. */
     public static final String REFUSED = "refused";
 
-    /** The state word of an order whose key was used for another refund before. */
+    /** The state of an order whose key was already used for a different refund. */
     public static final String CONFLICT = "conflict";
 }

@@ -2,6 +2,10 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -22,6 +26,7 @@ import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -29,82 +34,81 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@link RefundClient} reaches the run of a refund: the one that is open, or one that it starts. A run may close while it is asked; then
- * another is. Thread-safe.
+ * Sends {@link RefundClient}'s updates and queries to a refund's open run, or starts one. An update is retried if the run closes
+ * meanwhile. Thread-safe.
  */
 final class RefundRuns {
 
-    // Each of them met a run that was just closing, which takes milliseconds. A run that is still there then is another
-    // defect.
+    // A run takes milliseconds to close, so more failures than this have another cause.
     private static final int TRIES = 8;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
 
     private final WorkflowClient client;
     private final WorkflowClient openOnly;
-    private final Duration patience;
+    private final Duration timeout;
 
-    /** {@code patience}: how long a question may wait for its answer altogether. */
-    RefundRuns(WorkflowClient client, Duration patience) {
+    /** {@code timeout}: the total time for one request, retries included. */
+    RefundRuns(WorkflowClient client, Duration timeout) {
         this.client = client;
         this.openOnly = WorkflowClient.newInstance(
                 client.getWorkflowServiceStubs(),
                 WorkflowClientOptions.newBuilder(client.getOptions())
                         .setQueryRejectCondition(QueryRejectCondition.QUERY_REJECT_CONDITION_NOT_OPEN)
                         .build());
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
-     * Asks for a refund. To an update id that it has seen, Temporal repeats its old answer for as long as it remembers the run. Who was the
-     * first to store the refund hears {@code accepted}, and everybody else {@code already_accepted}.
+     * Requests a refund. Temporal replays the result of a known update id while it retains the run, so a replayed
+     * {@code accepted} is changed to {@code already_accepted}.
      */
     AcceptResult accept(RefundOrder order, WorkflowOptions options, String updateId) {
         String ticket = freshId();
-        AcceptResult result = ask(options.getWorkflowId(), updateId, id -> {
+        AcceptResult result = sendUpdate(options.getWorkflowId(), updateId, id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
                     refund::accept, order, ticket, update(id), new WithStartWorkflowOperation<>(refund::run, order));
         });
         boolean isRepeated = result.ticket() != null && !result.ticket().equals(ticket);
-        return isRepeated && result.answer().equals(AcceptResult.ACCEPTED) ? result.again() : result;
+        return isRepeated && result.answer().equals(AcceptResult.ACCEPTED) ? result.asRepeat() : result;
     }
 
-    /** What the database says now of a refund of which only the name is known. */
-    AcceptResult recall(RefundKey key) {
+    /** Reads a refund from the database by its key. */
+    AcceptResult readStored(RefundKey key) {
         RefundOrder stored = stored(key);
         return accept(stored, RefundStarts.options(key, stored), freshId());
     }
 
     CancelResult cancel(RefundKey key, @Nullable String signature) {
         RefundOrder stored = stored(key);
-        return ask(WorkflowIds.of(key), freshId(), id -> {
+        return sendUpdate(WorkflowIds.of(key), freshId(), id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
                     refund::cancel, signature, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
         });
     }
 
-    /** What the open run knows; null if none is open. */
+    /** The open run's status; null if no run is open. */
     @Nullable
     RefundView openView(RefundKey key) {
         String id = WorkflowIds.of(key);
         try {
-            return answer(
+            return withDeadline(
                     id,
-                    TimeLimit.of(patience),
+                    Deadline.of(timeout),
                     () -> openOnly.newUntypedWorkflowStub(id).query("status", RefundView.class));
         } catch (WorkflowNotFoundException | WorkflowQueryConditionallyRejectedException noneIsOpen) {
             return null;
         }
     }
 
-    /** How the open run ends, or one that is started if none is open; null if somebody stopped it. */
+    /** The result of the open run, or of a new one if none is open; null if that run was terminated or failed. */
     @Nullable
-    RefundResult result(RefundKey key, TimeLimit limit) throws TimeoutException {
+    RefundResult result(RefundKey key, Deadline deadline) throws TimeoutException {
         RefundOrder stored = stored(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
         try {
-            return carryOut(WorkflowStub.fromTyped(refund), stored, RefundResult.class, limit);
+            return startAndAwait(WorkflowStub.fromTyped(refund), stored, RefundResult.class, deadline);
         } catch (WorkflowFailedException stopped) {
             return null;
         }
@@ -118,51 +122,53 @@ final class RefundRuns {
                 .build();
         WorkflowStub run = WorkflowStub.fromTyped(client.newWorkflowStub(PaymentWorkflow.class, options));
         try {
-            return carryOut(run, order, RegisterResult.class, TimeLimit.of(patience));
+            return startAndAwait(run, order, RegisterResult.class, Deadline.of(timeout));
         } catch (TimeoutException e) {
-            throw noAnswer(options.getWorkflowId(), e);
+            throw noResponse(options.getWorkflowId(), e);
         }
     }
 
-    private static <R> R carryOut(WorkflowStub run, Object order, Class<R> type, TimeLimit limit)
+    private static <R> R startAndAwait(WorkflowStub run, Object order, Class<R> type, Deadline deadline)
             throws TimeoutException {
-        var unused = limit.keep(() -> run.start(order));
-        return run.getResult(limit.leftNanos(), TimeUnit.NANOSECONDS, type);
+        var unused = deadline.run(() -> run.start(order));
+        return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
-    private <R> R ask(String workflowId, String updateId, Function<String, WorkflowUpdateHandle<R>> question) {
-        TimeLimit limit = TimeLimit.of(patience);
+    private <R> R sendUpdate(String workflowId, String updateId, Function<String, WorkflowUpdateHandle<R>> request) {
+        Deadline deadline = Deadline.of(timeout);
         for (int tries = 1; ; tries++) {
-            // A closed run keeps its failure under the id that met it.
+            // A closed run would replay its failure for the same update id.
             String id = tries == 1 ? updateId : updateId + "/" + freshId();
             try {
-                return answer(
-                        workflowId, limit, () -> question.apply(id).getResult(limit.leftNanos(), TimeUnit.NANOSECONDS));
+                return withDeadline(
+                        workflowId,
+                        deadline,
+                        () -> request.apply(id).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
             } catch (WorkflowException e) {
-                if (tries == TRIES || !metClosingRun(e)) {
+                if (tries == TRIES || !hitClosingRun(e)) {
                     throw e;
                 }
             }
-            limit.pause(FIRST_PAUSE.multipliedBy(1L << tries));
+            deadline.pause(FIRST_PAUSE.multipliedBy(1L << tries));
         }
     }
 
-    private static <R> R answer(String workflowId, TimeLimit limit, Supplier<R> question) {
+    private static <R> R withDeadline(String workflowId, Deadline deadline, Supplier<R> request) {
         try {
-            return limit.keep(question);
+            return deadline.run(request);
         } catch (TimeoutException | StatusRuntimeException e) {
-            throw noAnswer(workflowId, e);
+            throw noResponse(workflowId, e);
         }
     }
 
-    private static WorkflowServiceException noAnswer(String workflowId, Exception cause) {
+    private static WorkflowServiceException noResponse(String workflowId, Exception cause) {
         WorkflowExecution run =
                 WorkflowExecution.newBuilder().setWorkflowId(workflowId).build();
         return new WorkflowServiceException(run, null, cause);
     }
 
-    // Two ways of the server to say it: the run closed before the update began, or while it waited.
-    private static boolean metClosingRun(WorkflowException e) {
+    // The server reports this in two ways: the run closed before the update began, or while it waited.
+    private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());
         return closedWhileWaiting || Status.fromThrowable(e).getCode() == Status.Code.NOT_FOUND;
@@ -171,7 +177,7 @@ final class RefundRuns {
     private static <R> UpdateOptions<R> update(String id) {
         return UpdateOptions.<R>newBuilder()
                 .setUpdateId(id)
-                // Not until it is completed: that wait has no end while the database is away.
+                // Not COMPLETED: that wait would not end while the database is unavailable.
                 .setWaitForStage(WorkflowUpdateStage.ACCEPTED)
                 .build();
     }
@@ -180,8 +186,74 @@ final class RefundRuns {
         return RefundOrder.stored(key.scope().value(), key.operationKey().value());
     }
 
-    /** A name that no earlier question had, so that it is answered anew. */
+    /** A new update id or ticket. */
     static String freshId() {
         return UUID.randomUUID().toString();
+    }
+
+    /** A deadline on the monotonic clock. */
+    static final class Deadline {
+
+        private final long end;
+
+        private Deadline(long end) {
+            this.end = end;
+        }
+
+        static Deadline of(Duration time) {
+            return new Deadline(System.nanoTime() + time.toNanos());
+        }
+
+        /** Zero or negative once the deadline has passed. */
+        long leftNanos() {
+            return end - System.nanoTime();
+        }
+
+        boolean isOver() {
+            return leftNanos() <= 0;
+        }
+
+        /**
+         * Runs requests to Temporal and cancels them at the deadline. Otherwise the SDK retries for ever while no worker takes an
+         * update.
+         *
+         * @throws TimeoutException if the deadline passes first; its cause is the last request's failure
+         */
+        <T> T run(Supplier<T> call) throws TimeoutException {
+            Context.CancellableContext context = Context.current().withCancellation();
+            CompletableFuture<Object> done = new CompletableFuture<>();
+            var unused = done.orTimeout(Math.max(0, leftNanos()), TimeUnit.NANOSECONDS)
+                    // No cause: the SDK would take a time-out for that of one request, and retry.
+                    .whenComplete((nothing, late) -> context.cancel(null));
+            Context before = context.attach();
+            try {
+                return call.get();
+            } catch (RuntimeException e) {
+                if (isOver()) {
+                    throw timeout(e);
+                }
+                throw e;
+            } finally {
+                context.detach(before);
+                done.complete(context);
+            }
+        }
+
+        private static TimeoutException timeout(RuntimeException cause) {
+            TimeoutException timeout =
+                    new TimeoutException("no answer in time; it may come true all the same, and asking again is safe");
+            timeout.initCause(cause);
+            return timeout;
+        }
+
+        /** Sleeps for {@code time}, or until the deadline. */
+        void pause(Duration time) {
+            try {
+                TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), leftNanos()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for a refund", e);
+            }
+        }
     }
 }

@@ -3,10 +3,10 @@ package dev.refundfence.workflow.contract;
 import io.temporal.common.SearchAttributeKey;
 import java.util.List;
 
-/** What an operator can search refunds by in the Temporal UI. The namespace must know these names and types. */
+/** The search attributes of a refund in the Temporal UI. They must be registered in the namespace. */
 public final class RefundSearchAttributes {
 
-    /** The state's word, such as {@code manual_review}. */
+    /** The state, such as {@code manual_review}. */
     public static final SearchAttributeKey<String> STATE = SearchAttributeKey.forKeyword("RefundState");
 
     /** {@code send} or {@code reconcile}. */
@@ -21,7 +21,7 @@ public final class RefundSearchAttributes {
     /** The caller's own id of the payment. */
     public static final SearchAttributeKey<String> PAYMENT_ID = SearchAttributeKey.forKeyword("RefundPaymentId");
 
-    /** Why a person must decide. */
+    /** Why the refund is in review. */
     public static final SearchAttributeKey<String> REVIEW_REASON = SearchAttributeKey.forKeyword("RefundReviewReason");
 
     /** The newest claim that the workflow knows of. */
@@ -30,7 +30,7 @@ public final class RefundSearchAttributes {
     /** The amount in minor units. */
     public static final SearchAttributeKey<Long> AMOUNT_MINOR = SearchAttributeKey.forLong("RefundAmountMinor");
 
-    /** All of them, for whoever makes them known to a namespace. */
+    /** All of them, for registering them in a namespace. */
     public static final List<SearchAttributeKey<?>> ALL =
             List.of(STATE, NEXT_ACTION, PROVIDER, SCOPE, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR);
 

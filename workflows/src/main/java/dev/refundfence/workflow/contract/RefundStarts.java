@@ -12,7 +12,7 @@ import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
 
-/** How a refund's workflow is started, whoever starts it: the order service, the intake, the sweep. */
+/** Starts and wakes a refund's workflow, for {@link RefundClient}, the HTTP API and the sweep. */
 public final class RefundStarts {
 
     /** What Temporal's UI shows after its own cancel request. */
@@ -26,8 +26,8 @@ public final class RefundStarts {
     private RefundStarts() {}
 
     /**
-     * Joins the run that there is, or starts one. {@code ALLOW_DUPLICATE}: a workflow id is unique only within Temporal's retention, so
-     * that the row in the database says whether the refund was done; a run that starts on a closed one answers from there.
+     * Options that join the open run or start one. Duplicates of a closed run are allowed: a workflow id is unique only within
+     * Temporal's retention, so the database row decides whether a refund is done.
      */
     public static WorkflowOptions options(RefundRequest request) {
         return options(request, RefundView.UNACCEPTED);
@@ -41,7 +41,7 @@ public final class RefundStarts {
         return options(request.key(), RefundOrders.of(request), attributes);
     }
 
-    /** As {@link #options(RefundRequest)}, for {@link RefundOrder#stored}: what was ordered is not known before the database answers. */
+    /** Like {@link #options(RefundRequest)}, for {@link RefundOrder#stored}, whose payment and amount are not known yet. */
     static WorkflowOptions options(RefundKey key, RefundOrder stored) {
         return options(key, stored, attributes(key, RefundView.UNACCEPTED).build());
     }
@@ -59,7 +59,7 @@ public final class RefundStarts {
                 .build();
     }
 
-    /** Wakes the run that there is, or starts one: the row may have changed or may be due. */
+    /** Signals the open run, or starts one, because the row may have changed or be due. */
     public static void wake(WorkflowClient client, RefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
         BatchRequest both = client.newSignalWithStartRequest();
@@ -68,7 +68,7 @@ public final class RefundStarts {
         var unused = client.signalWithStart(both);
     }
 
-    /** For a refund whose COMMIT was just confirmed. If {@code client} has a free worker, the first workflow task comes back with the start. */
+    /** Starts the run of a refund that was just committed. A free worker of {@code client} gets the first workflow task directly. */
     public static void startEagerly(WorkflowClient client, RefundRequest request) {
         if (!start(client, request, true)) {
             wake(client, request);
@@ -76,7 +76,7 @@ public final class RefundStarts {
     }
 
     /**
-     * As {@link #wake}, for whoever must know whether a refund had lost its run: two calls where it had not.
+     * Like {@link #wake}, but reports whether the run was missing. Costs two requests if it was not.
      *
      * @return whether there was no run and one was started
      */
@@ -88,7 +88,7 @@ public final class RefundStarts {
         return started;
     }
 
-    /** Returns whether the refund had no open run and got one. An open run's history does not grow by this. */
+    /** Starts a run if none is open, and returns whether it did. Adds nothing to an open run's history. */
     public static boolean startIfMissing(WorkflowClient client, RefundRequest request) {
         return start(client, request, false);
     }
@@ -107,7 +107,7 @@ public final class RefundStarts {
         }
     }
 
-    /** Terminates that run and starts another for its refund. If the second half fails, the sweep starts one where there is work. */
+    /** Terminates that run and starts another for its refund. If the start fails, the sweep starts one where there is work. */
     public static void replaceCancelled(WorkflowClient client, String workflowId, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(workflowId)
@@ -120,12 +120,12 @@ public final class RefundStarts {
                 WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }
 
-    /** The one line that names a refund to people: {@code REFUND 15.00 TWD of pay-1001}. */
+    /** The refund's label in the UI: {@code REFUND 15.00 TWD of pay-1001}. */
     public static String summary(RefundOrder order) {
-        return "REFUND " + RefundOrders.words(order);
+        return "REFUND " + RefundOrders.describe(order);
     }
 
-    /** What stands in the memo: which refund it is, and where it stands. */
+    /** The memo: the refund's label and its current status. */
     public static Map<String, Object> memo(String summary, String now) {
         return Map.of(MEMO_REFUND, summary, MEMO_NOW, now);
     }

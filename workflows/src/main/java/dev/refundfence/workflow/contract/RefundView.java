@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the query {@code status} answers: the workflow's last knowledge of the row. The row itself is the authority.
+ * The result of the query {@code status}: the row as the workflow last read it.
  *
- * @param state the state's word; {@code unaccepted} until acceptance answered, {@code refused} when nothing was stored
+ * @param state the state; {@code unaccepted} until acceptance has finished, {@code refused} if nothing was stored
  * @param nextAction what comes next; null when nothing does
  * @param attempt the newest claim this run knows of
- * @param reason why it waits, is in review or failed; null if there is nothing to say
+ * @param reason why it waits, is in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -20,9 +20,9 @@ public record RefundView(
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
-    /** The state word before acceptance answered. */
+    /** The state before acceptance has finished. */
     public static final String UNACCEPTED = "unaccepted";
 
-    /** The state word of a run that was started for a stored refund and has not come to rest yet. */
+    /** The state of a run that was started for a stored refund and has not yet waited or ended. */
     public static final String STORED = "stored";
 }

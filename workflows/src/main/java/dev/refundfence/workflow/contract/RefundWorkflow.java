@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.UpdateMethod;
@@ -7,40 +8,106 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One refund, from its acceptance to its end. The workflow id is {@link WorkflowIds#of the operation key's}; a run that starts on a
- * closed refund returns the stored outcome.
- */
+/** The workflow of one refund, with the id {@link WorkflowIds#of}. A run that starts for a closed refund returns the stored result. */
 @WorkflowInterface
 public interface RefundWorkflow {
 
-    /** Carries the refund out and returns how it ended. */
+    /** Processes the refund and returns how it ended. */
     @WorkflowMethod
     RefundResult run(RefundOrder order);
 
     /**
-     * Stores the order, or answers what was stored before. Sent together with the start, under the order's signature (unsigned: its hash) as update id.
+     * Stores the order, or returns what is already stored. Sent as update-with-start; the update id is the order's signature, or
+     * its hash if unsigned.
      *
-     * @param order judged for itself: it may differ from the one that the run was started with
-     * @param ticket a name that no other question has, which the answer repeats; null for none
+     * @param order may differ from the order that started the run
+     * @param ticket a unique value that the result echoes; null for none
      */
     @UpdateMethod(name = "accept", description = "Stores the order, or answers what was stored before.")
     AcceptResult accept(RefundOrder order, @Nullable String ticket);
 
     /**
-     * Takes the refund back if no send of it was ever begun: the same fenced write as over HTTP. May be sent together with the start, so that
-     * it needs no run that is still there.
+     * Cancels the refund if no send has begun, with the same write as over HTTP. May be sent as update-with-start.
      *
      * @param signature see {@link OrderSigner#cancel}; null if unsigned
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
     CancelResult cancel(@Nullable String signature);
 
-    /** Says that the row may have changed or may be due: stop waiting and look. */
+    /** Ends the current wait, because the row may have changed or be due. */
     @SignalMethod(name = "wake", description = "Stop waiting and look at the row. Harmless at any time.")
     void wake();
 
-    /** Where the refund stands, as far as this run knows. */
+    /** The refund's status as this run last read it. */
     @QueryMethod(name = "status", description = "Where the refund stands, as far as this run knows.")
     RefundView status();
+
+    /**
+     * The result of the update {@code accept}, in plain fields that any data converter can read. {@link RefundClient} converts it to
+     * an {@link Acceptance}.
+     *
+     * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code refused}
+     * @param state the refund's state; null unless it is stored
+     * @param code the refusal's code; null unless refused
+     * @param message null unless refused or in conflict
+     * @param ticket the ticket of the update that produced this result, which reveals a replayed result; null if it had none
+     * @param refund the current status; null unless it was accepted, now or before
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record AcceptResult(
+            String answer,
+            @Nullable String state,
+            @Nullable String code,
+            @Nullable String message,
+            @Nullable String ticket,
+            @Nullable RefundView refund) {
+
+        /** Stored by this request. */
+        public static final String ACCEPTED = "accepted";
+
+        /** The same request was stored before. */
+        public static final String ALREADY_ACCEPTED = "already_accepted";
+
+        /** The key was already used for a different request. */
+        public static final String CONFLICT = "conflict";
+
+        /** See {@code code} for the reason. */
+        public static final String REFUSED = "refused";
+
+        /** This result as a repeated request should see it. */
+        AcceptResult asRepeat() {
+            return new AcceptResult(ALREADY_ACCEPTED, state, code, message, ticket, refund);
+        }
+    }
+
+    /**
+     * The result of the update {@code cancel}, in plain fields that any data converter can read. {@link RefundClient} converts it to
+     * a {@link Cancellation}.
+     *
+     * @param answer {@code cancelled}, {@code already_begun}, {@code in_progress}, {@code closed}, {@code not_found} or
+     *     {@code signature_invalid}
+     * @param state the refund's state; null unless it is known
+     * @param retryAfterMs how long to wait before trying again, in milliseconds; zero unless in progress
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record CancelResult(String answer, @Nullable String state, long retryAfterMs) {
+
+        /** Nothing was sent and nothing will be. */
+        public static final String CANCELLED = "cancelled";
+
+        /** A send has begun. */
+        public static final String ALREADY_BEGUN = "already_begun";
+
+        /** The refund is claimed or in review. */
+        public static final String IN_PROGRESS = "in_progress";
+
+        /** The refund is already closed in another state. */
+        public static final String CLOSED = "closed";
+
+        /** There is no such refund. */
+        public static final String NOT_FOUND = "not_found";
+
+        /** The caller's signature is missing or wrong. */
+        public static final String SIGNATURE_INVALID = "signature_invalid";
+    }
 }

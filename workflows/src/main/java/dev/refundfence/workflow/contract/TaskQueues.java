@@ -1,6 +1,6 @@
 package dev.refundfence.workflow.contract;
 
-/** The names of the task queues, owned once. */
+/** The names of the task queues. */
 public final class TaskQueues {
 
     /** Workflows, calls and database steps. */
@@ -10,7 +10,7 @@ public final class TaskQueues {
 
     private TaskQueues() {}
 
-    /** The activity-only queue on which claims that will call {@code provider} are taken; its server-side rate is the budget. */
+    /** The provider's gate: an activity queue for claims, which the Temporal server limits to the provider's rate. */
     public static String gate(String provider) {
         return GATE + provider;
     }

@@ -6,7 +6,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
 import java.util.UUID;
 
-/** The workflow id of a refund and back. */
+/** Converts between refund keys and workflow ids. */
 public final class WorkflowIds {
 
     private static final String PREFIX = "refund/";
@@ -18,12 +18,12 @@ public final class WorkflowIds {
         return PREFIX + key.scope() + "/" + key.operationKey();
     }
 
-    /** {@code payment/<scope>/<payment id>/<random>}: registering a payment again asks the database again. */
+    /** {@code payment/<scope>/<payment id>/<random>}: random, so that every registration reaches the database. */
     public static String newOf(PaymentRequest payment) {
         return "payment/" + payment.scope() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
-    /** The refund of a workflow id. Anything else answers with an {@link IllegalArgumentException}. */
+    /** The refund of a workflow id. Throws {@link IllegalArgumentException} for any other id. */
     public static RefundKey keyOf(String workflowId) {
         String[] parts = workflowId.split("/", -1);
         if (parts.length != 3 || !workflowId.startsWith(PREFIX)) {

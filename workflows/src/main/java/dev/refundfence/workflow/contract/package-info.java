@@ -1,4 +1,4 @@
-/** Everything that crosses Temporal: interfaces, names, requests and results, and the client for order services. */
+/** The client for order services, and the interfaces, names and records that cross Temporal. */
 @NullMarked
 package dev.refundfence.workflow.contract;
 

@@ -72,7 +72,7 @@ class RefundOrdersTest {
     void an_order_that_only_names_a_refund_says_so_and_asks_for_no_money() {
         RefundOrder stored = RefundOrder.stored("shop", "order-1");
         assertThat(RefundOrders.storedKey(stored)).hasToString("shop/order-1");
-        assertThat(RefundOrders.words(stored)).isEqualTo("shop/order-1");
+        assertThat(RefundOrders.describe(stored)).isEqualTo("shop/order-1");
         assertThat(RefundOrders.parse(stored)).isInstanceOf(Refused.class);
 
         assertThat(RefundOrders.storedKey(GOOD)).isNull();

@@ -5,8 +5,8 @@ import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -23,15 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every status, every error that matters, and what none of them may be taken for. */
-class StripeAnswersTest {
+class StripeRepliesTest {
 
     private static ProviderOutcome sent(int status, String body) {
-        return StripeAnswers.toSend(order(null), new Answered(status, null, body))
+        return StripeReplies.toSend(order(null), new Replied(status, null, body))
                 .outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return StripeAnswers.toLookUp(order(null), new Answered(status, null, body))
+        return StripeReplies.toLookUp(order(null), new Replied(status, null, body))
                 .outcome();
     }
 
@@ -108,9 +108,9 @@ class StripeAnswersTest {
 
     @Test
     void what_was_turned_away_at_the_door_was_not_sent() {
-        Answered limited = new Answered(429, Duration.ofSeconds(7), error("invalid_request_error", "rate_limit", ""));
+        Replied limited = new Replied(429, Duration.ofSeconds(7), error("invalid_request_error", "rate_limit", ""));
 
-        assertThat(StripeAnswers.toSend(order(null), limited).outcome())
+        assertThat(StripeReplies.toSend(order(null), limited).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
         assertThat(sent(401, error("invalid_request_error", "api_key_expired", "")))
                 .isEqualTo(new NotSent(NotSent.CREDENTIALS_REFUSED));
@@ -149,9 +149,9 @@ class StripeAnswersTest {
 
     @Test
     void what_is_kept_names_the_refund_and_nobody() {
-        ProviderResult done = StripeAnswers.toSend(order(null), new Answered(200, null, refund("succeeded")));
-        ProviderResult refused = StripeAnswers.toSend(
-                order(null), new Answered(400, null, error("invalid_request_error", "charge_disputed", "charge")));
+        ProviderResult done = StripeReplies.toSend(order(null), new Replied(200, null, refund("succeeded")));
+        ProviderResult refused = StripeReplies.toSend(
+                order(null), new Replied(400, null, error("invalid_request_error", "charge_disputed", "charge")));
 
         assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));
         assertThat(done.reply().statusWord()).isEqualTo("succeeded");

@@ -13,8 +13,8 @@ import io.temporal.workflow.Workflow;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What others ask of a run (orders, cancels, wake-up calls), and what that means for its next claim. */
-final class Inbox {
+/** Handles a run's updates and signals (accept, cancel, wake), and tracks what they mean for its next claim. */
+final class RunRequests {
     private static final RefundOrder UNREADABLE = RefundOrder.stored("", "");
 
     private final RefundOrder own;
@@ -25,17 +25,17 @@ final class Inbox {
     private boolean woken;
     private boolean cancelled;
     private boolean callerWaits;
-    // One acceptance may answer several updates, and only the first hears "accepted".
-    private boolean isFirstTold;
+    // One acceptance may serve several updates, and only the first gets "accepted".
+    private boolean acceptedReported;
     private int accepting;
 
-    Inbox(RefundOrder own, OperatorView view) {
+    RunRequests(RefundOrder own, OperatorView view) {
         this.own = own;
         this.view = view;
         this.ownAnswer = RefundOrders.storedKey(own) == null ? Workflow.newPromise() : null;
     }
 
-    /** An order that is missing or cannot be read arrives as null. An exception over it would block the run for good. */
+    /** A missing or unreadable order arrives as null. Throwing would block the run permanently. */
     static RefundOrder orUnreadable(@Nullable RefundOrder order) {
         return Objects.requireNonNullElse(order, UNREADABLE);
     }
@@ -45,24 +45,24 @@ final class Inbox {
         return RefundOrder.stored(own.scope(), own.operationKey());
     }
 
-    /** Stores the order that started the run, if there is one. Returns the run's result if that leaves nothing to do; else null. */
+    /** Stores the order that started the run, if any. Returns the run's result if nothing is left to do; else null. */
     @Nullable
     RefundResult acceptOwnOrder() {
         if (ownAnswer == null) {
             return null;
         }
         ownAnswer.complete(store(own));
-        // Another order under this key may be the one that is stored, by an update or over HTTP.
-        return isEmpty() || RefundOrders.storedKey(name()) == null ? Answers.nothingToDo(ownAnswer.get()) : null;
+        // An update or an HTTP request may have stored a different order under this key.
+        return isEmpty() || RefundOrders.storedKey(name()) == null ? ClientResults.nothingToDo(ownAnswer.get()) : null;
     }
 
     AcceptAnswer accept(RefundOrder order) {
         AcceptAnswer answer = ownAnswer != null && order.equals(own) ? ownAnswer.get() : store(order);
         if (answer instanceof AcceptAnswer.Accepted first) {
-            answer = isFirstTold ? new AcceptAnswer.AlreadyAccepted(first.refund()) : first;
-            isFirstTold = true;
+            answer = acceptedReported ? new AcceptAnswer.AlreadyAccepted(first.refund()) : first;
+            acceptedReported = true;
         }
-        callerWaits |= Answers.callMayFollow(answer);
+        callerWaits |= ClientResults.callMayFollow(answer);
         return answer;
     }
 
@@ -74,8 +74,8 @@ final class Inbox {
         }
         accepting++;
         try {
-            AcceptAnswer answer = step("accept " + RefundOrders.words(order)).accept(order);
-            woken |= Answers.isStored(answer);
+            AcceptAnswer answer = step("accept " + RefundOrders.describe(order)).accept(order);
+            woken |= ClientResults.isStored(answer);
             view.accepted(answer);
             return answer;
         } finally {
@@ -84,15 +84,15 @@ final class Inbox {
     }
 
     CancelAnswer cancel(@Nullable String signature) {
-        // A cancel that overtook an acceptance would find nothing, and the refund would be sent.
+        // A cancel that overtook an acceptance would find no row, and the refund would then be sent.
         Workflow.await(() -> accepting == 0 && (ownAnswer == null || ownAnswer.isCompleted()));
-        CancelAnswer answer = step("cancel " + RefundOrders.words(name())).cancel(name().signed(signature));
+        CancelAnswer answer = step("cancel " + RefundOrders.describe(name())).cancel(name().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
-            view.know(done.status(), "claim");
+            view.update(done.status(), "claim");
             cancelled = true;
             woken = true;
         }
-        callerWaits = Answers.callMayFollow(answer);
+        callerWaits = ClientResults.callMayFollow(answer);
         return answer;
     }
 
@@ -108,13 +108,16 @@ final class Inbox {
         return cancelled;
     }
 
-    /** Waits until all updates are answered. Returns whether nobody has said since the last claim that the row has changed. */
+    /** Waits for all updates to finish. Returns true if no update or signal has reported a change since the last claim. */
     boolean isEmpty() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         return !woken;
     }
 
-    /** Lets all updates finish, so that the claim sees what they did. Returns whether an answer waits for the end of this workflow task. */
+    /**
+     * Waits for all updates to finish, so that the claim sees their effects. Returns whether a caller's response is waiting for
+     * the end of this workflow task.
+     */
     boolean drain() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         boolean waits = callerWaits;

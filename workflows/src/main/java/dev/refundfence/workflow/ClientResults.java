@@ -5,19 +5,19 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.AcceptResult;
-import dev.refundfence.workflow.contract.CancelResult;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the vocabulary's answers into the plain records that clients read. */
-final class Answers {
+/** Converts internal results to the plain records that clients read. */
+final class ClientResults {
 
-    /** The code of a run whose order met a key that has another meaning. */
+    /** The result code of a run whose key was already used for a different order. */
     private static final String CONFLICT = "operation_key_conflict";
 
-    private Answers() {}
+    private ClientResults() {}
 
     static AcceptResult toClient(AcceptAnswer answer, @Nullable String ticket) {
         return switch (answer) {
@@ -43,7 +43,7 @@ final class Answers {
                 status.providerRefundId());
     }
 
-    /** False where the answer shows that there is nothing to claim. */
+    /** False if the result shows that there is nothing to claim. */
     static boolean callMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return !refused.code().isStored() && refused.code() != RefusalCode.NOT_FOUND;
@@ -63,7 +63,7 @@ final class Answers {
         };
     }
 
-    /** Whether the refund that was asked for has a row. */
+    /** Whether the requested refund has a row. */
     static boolean isStored(AcceptAnswer answer) {
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().isStored()
@@ -80,7 +80,7 @@ final class Answers {
         };
     }
 
-    /** How a run ends that has nothing to carry out. */
+    /** The result of a run that has no refund to process. */
     static RefundResult nothingToDo(AcceptAnswer answer) {
         return switch (answer) {
             case AcceptAnswer.Accepted a -> outcome(a.refund());
@@ -124,12 +124,12 @@ final class Answers {
     }
 
     private static String message(AcceptAnswer.Conflict conflict) {
-        return "operation_key was used for another refund before (meaning " + start(conflict.storedHash())
-                + ", now " + start(conflict.givenHash())
+        return "operation_key was used for another refund before (meaning " + hashPrefix(conflict.storedHash())
+                + ", now " + hashPrefix(conflict.givenHash())
                 + "): a new decision needs a key of its own";
     }
 
-    private static String start(String hash) {
+    private static String hashPrefix(String hash) {
         return hash.substring(0, Math.min(8, hash.length()));
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.HttpResult.NotDeparted;
-import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
@@ -23,11 +23,11 @@ import dev.refundfence.refund.ProviderOutcome.Unknown;
 import java.io.IOException;
 
 /** What is written on the paper that comes back. */
-final class PaperAnswers {
+final class PaperReplies {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private PaperAnswers() {}
+    private PaperReplies() {}
 
     static ProviderResult toSend(CallOrder order, HttpResult answer) {
         return read(order, answer, "refused", new Declined("refused"));
@@ -40,9 +40,9 @@ final class PaperAnswers {
     /** {@code word}: the one answer without a refund that means something to this request, and what. */
     private static ProviderResult read(CallOrder order, HttpResult answer, String word, ProviderOutcome meaning) {
         return switch (answer) {
-            case NotDeparted none -> new ProviderResult(new NotSent(none.why()), null);
-            case Unanswered silence -> new ProviderResult(new Unknown(silence.why()), null);
-            case Answered heard -> {
+            case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
+            case NoReply silence -> new ProviderResult(new Unknown(silence.why()), null);
+            case Replied heard -> {
                 JsonNode slip = parse(heard.body());
                 ProviderOutcome outcome =
                         slip.path("error").asText().equals(word) ? meaning : outcome(order, heard, slip);
@@ -52,7 +52,7 @@ final class PaperAnswers {
         };
     }
 
-    private static ProviderOutcome outcome(CallOrder order, Answered heard, JsonNode slip) {
+    private static ProviderOutcome outcome(CallOrder order, Replied heard, JsonNode slip) {
         if (heard.status() == 200) {
             return ofSlip(order, slip);
         }

@@ -7,10 +7,10 @@ import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.HttpResult.Answered;
-import dev.refundfence.provider.HttpResult.NotDeparted;
-import dev.refundfence.provider.HttpResult.Unanswered;
-import dev.refundfence.provider.ProviderResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -28,20 +28,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every status word, every problem and every way in which an answer can be wrong. */
-class LedgerAnswersTest {
+class LedgerRepliesTest {
 
     private static final String ID = PROVIDER_KEY.value();
 
     private static ProviderOutcome sent(int status, String body) {
-        return LedgerAnswers.toSend(order(null), answered(status, body)).outcome();
+        return LedgerReplies.toSend(order(null), answered(status, body)).outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return LedgerAnswers.toLookUp(order(null), answered(status, body)).outcome();
+        return LedgerReplies.toLookUp(order(null), answered(status, body)).outcome();
     }
 
     private static HttpResult answered(int status, String body) {
-        return new Answered(status, null, body);
+        return new Replied(status, null, body);
     }
 
     @Test
@@ -194,11 +194,11 @@ class LedgerAnswersTest {
 
     @Test
     void too_many_requests_were_not_sent_and_say_when_to_come_again() {
-        HttpResult answer = new Answered(429, Duration.ofSeconds(7), problem(429, "rate_limited"));
+        HttpResult answer = new Replied(429, Duration.ofSeconds(7), problem(429, "rate_limited"));
 
-        assertThat(LedgerAnswers.toSend(order(null), answer).outcome())
+        assertThat(LedgerReplies.toSend(order(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
-        assertThat(LedgerAnswers.toLookUp(order(null), answer).outcome()).isInstanceOf(NotSent.class);
+        assertThat(LedgerReplies.toLookUp(order(null), answer).outcome()).isInstanceOf(NotSent.class);
     }
 
     @ParameterizedTest
@@ -218,8 +218,8 @@ class LedgerAnswersTest {
 
     @Test
     void what_was_not_heard_is_no_receipt() {
-        ProviderResult refused = LedgerAnswers.toSend(order(null), new NotDeparted("connect_refused"));
-        ProviderResult silent = LedgerAnswers.toSend(order(null), new Unanswered("read_timeout"));
+        ProviderResult refused = LedgerReplies.toSend(order(null), new NeverSent("connect_refused"));
+        ProviderResult silent = LedgerReplies.toSend(order(null), new NoReply("read_timeout"));
 
         assertThat(refused).isEqualTo(new ProviderResult(new NotSent("connect_refused"), null));
         assertThat(silent).isEqualTo(new ProviderResult(new Unknown("read_timeout"), null));
@@ -227,7 +227,7 @@ class LedgerAnswersTest {
 
     @Test
     void a_receipt_keeps_the_words_the_amount_and_no_balance() {
-        var heard = LedgerAnswers.toSend(order(null), answered(200, entry("OK", 1500)))
+        var heard = LedgerReplies.toSend(order(null), answered(200, entry("OK", 1500)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -238,7 +238,7 @@ class LedgerAnswersTest {
 
     @Test
     void a_receipt_of_whatever_was_said_is_bounded() {
-        var heard = LedgerAnswers.toSend(order(null), answered(502, "x".repeat(50_000)))
+        var heard = LedgerReplies.toSend(order(null), answered(502, "x".repeat(50_000)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -250,7 +250,7 @@ class LedgerAnswersTest {
     @Test
     void a_word_as_long_as_a_page_is_cut_to_what_can_be_stored() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
-        ProviderResult reply = LedgerAnswers.toSend(order(null), answered(200, body));
+        ProviderResult reply = LedgerReplies.toSend(order(null), answered(200, body));
 
         assertThat(reply.outcome())
                 .isInstanceOfSatisfying(

@@ -1,0 +1,212 @@
+package dev.refundfence.provider.ledger;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.Listing.ListedRefund;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ProviderOutcome.Failed;
+import dev.refundfence.refund.ProviderOutcome.Mismatch;
+import dev.refundfence.refund.ProviderOutcome.NotFound;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ProviderOutcome.Pending;
+import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.ProviderOutcome.Unknown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Maps the ledger's replies to outcomes.
+ *
+ * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}</b> are definite refusals here. With
+ * other providers such a status may be caused by our own earlier send. But the ledger replies with the one permanent entry under
+ * our key ({@code tx_id} is compared): if any copy of this request had moved money, that entry would be {@code OK}.
+ *
+ * <p><b>{@code OK} with {@code refunded_minor} 0</b> means that the debit had not arrived and is now cancelled. No money moved,
+ * so it is a refusal ({@code nothing_to_refund}), not a wrong amount.
+ *
+ * <p><b>A 422 about the request itself</b> is not stored, but it is a refusal too. It depends only on the request's bytes and the
+ * debit's account, currency and kind, which cannot change. The ledger checks for a stored entry first, so no earlier copy moved
+ * money. The exception is {@code idempotency_key_conflict}: another entry has our key, so the outcome is {@code Unknown} until a
+ * look-up shows it.
+ */
+final class LedgerReplies {
+
+    private static final Set<String> REFUSED_ENTRIES =
+            Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
+
+    private static final Set<String> REFUSED_REQUESTS = Set.of(
+            "ref_tx_invalid",
+            "currency_invalid",
+            "amount_invalid",
+            "account_unknown",
+            "account_mismatch",
+            "currency_mismatch");
+
+    // Excludes replayed_request, see ofRejected.
+    private static final Set<String> REJECTED_UNPROCESSED =
+            Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
+
+    private final CallOrder order;
+    private final NextAction action;
+
+    private LedgerReplies(CallOrder order, NextAction action) {
+        this.order = order;
+        this.action = action;
+    }
+
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        return new LedgerReplies(order, NextAction.SEND).read(http);
+    }
+
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return new LedgerReplies(order, NextAction.RECONCILE).read(http);
+    }
+
+    /** A webhook or a list item is interpreted like the reply to a look-up. */
+    static ProviderOutcome toEvent(CallOrder order, LedgerBody event) {
+        return new LedgerReplies(order, NextAction.RECONCILE).ofEntry(event);
+    }
+
+    /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
+    static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+        return Listing.read(
+                order, maxRequests, fetch, body -> page(order, LedgerBody.of(body)), http -> toLookUp(order, http));
+    }
+
+    private static Listing.Page page(CallOrder order, LedgerBody body) {
+        List<LedgerBody> items = body.items();
+        if (items == null) {
+            return Listing.Page.unreadable(body.reply(200));
+        }
+        List<ListedRefund> refunds = new ArrayList<>();
+        for (LedgerBody item : items) {
+            LedgerEntry entry = item.entry();
+            if (entry == null || !Money.isCurrency(entry.currency())) {
+                return Listing.Page.unreadable(body.reply(200));
+            }
+            // An entry under another key is never our evidence, even if its id was recorded for our refund.
+            Reply evidence = entry.txId().equals(order.providerKey().value()) ? item.reply(200) : null;
+            refunds.add(
+                    new ListedRefund(entry.txId(), entry.txId(), entry.amount(), null, toEvent(order, item), evidence));
+        }
+        return new Listing.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
+    }
+
+    private ProviderResult read(HttpResult http) {
+        return switch (http) {
+            case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
+            case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
+            case Replied reply -> {
+                LedgerBody body = LedgerBody.of(reply.body());
+                yield new ProviderResult(outcome(reply, body), body.reply(reply.status()));
+            }
+        };
+    }
+
+    private ProviderOutcome outcome(Replied reply, LedgerBody body) {
+        return switch (reply.status()) {
+            case 200, 201, 202 -> ofEntry(body);
+            case 401, 403, 429 -> ofRejected(reply, body);
+            case 404 -> ofMissing(body);
+            case 422 -> ofRefusedRequest(body);
+            default -> unexplained(reply.status(), body);
+        };
+    }
+
+    /**
+     * Only a rejection by the ledger itself proves that nothing was booked. A proxy may have forwarded the request and rejected
+     * the reply, and {@code replayed_request} means that a copy of the request was accepted.
+     */
+    private static ProviderOutcome ofRejected(Replied reply, LedgerBody body) {
+        if (!REJECTED_UNPROCESSED.contains(body.code())) {
+            return unexplained(reply.status(), body);
+        }
+        return reply.status() == 429
+                ? new NotSent("rate_limited", reply.retryAfter())
+                : new NotSent(NotSent.CREDENTIALS_REFUSED);
+    }
+
+    /** Only the ledger's own code counts: a proxy's 404 says nothing about the entry. */
+    private ProviderOutcome ofMissing(LedgerBody body) {
+        boolean isFromLedger = action == NextAction.RECONCILE && body.code().equals("not_found");
+        return isFromLedger ? new NotFound("by our key") : unexplained(404, body);
+    }
+
+    private ProviderOutcome ofRefusedRequest(LedgerBody body) {
+        boolean refused = action == NextAction.SEND && REFUSED_REQUESTS.contains(body.code());
+        return refused ? new Declined(body.code()) : unexplained(422, body);
+    }
+
+    private ProviderOutcome ofEntry(LedgerBody body) {
+        LedgerEntry entry = body.entry();
+        if (entry == null) {
+            return new Unknown("unreadable_answer");
+        }
+        String difference = entry.differenceFrom(order);
+        if (!difference.isEmpty()) {
+            return new Mismatch(difference);
+        }
+        return switch (entry.status()) {
+            case "OK" -> ofBooked(entry);
+            case "PENDING" -> new Pending(entry.txId(), "pending");
+            case "FAILED", "RETURNED" -> ofEndedEntry(entry);
+            default ->
+                REFUSED_ENTRIES.contains(entry.status())
+                        ? ofRefusedEntry(entry)
+                        : new Unknown("unknown_status_" + Bounded.code(entry.status()));
+        };
+    }
+
+    private ProviderOutcome ofBooked(LedgerEntry entry) {
+        if (entry.refundedMinor() == 0) {
+            return nothingMoved(entry, "nothing_to_refund");
+        }
+        return entry.refundedMinor() == entry.amountMinor() ? new Succeeded(entry.txId()) : contradiction(entry);
+    }
+
+    private ProviderOutcome ofRefusedEntry(LedgerEntry entry) {
+        return entry.refundedMinor() == 0 ? nothingMoved(entry, code(entry)) : contradiction(entry);
+    }
+
+    /** The ledger had accepted this refund, so it is Failed and not Declined, even in the reply to a resend. */
+    private static ProviderOutcome ofEndedEntry(LedgerEntry entry) {
+        return entry.refundedMinor() == 0 ? new Failed(entry.txId(), code(entry)) : contradiction(entry);
+    }
+
+    /** For an entry whose refunded amount contradicts its status. */
+    private static Mismatch contradiction(LedgerEntry entry) {
+        return new Mismatch("refunded_minor " + entry.refundedMinor());
+    }
+
+    private static String code(LedgerEntry entry) {
+        return entry.status().toLowerCase(Locale.ROOT);
+    }
+
+    /** In reply to a send this declines the request; in a look-up it means that our refund failed. */
+    private ProviderOutcome nothingMoved(LedgerEntry entry, String code) {
+        return switch (action) {
+            case SEND -> new Declined(code);
+            case RECONCILE -> new Failed(entry.txId(), code);
+        };
+    }
+
+    private static Unknown unexplained(int status, LedgerBody body) {
+        String code = body.code();
+        return new Unknown("http_" + status + (code.isEmpty() ? "" : "_" + code));
+    }
+}
