@@ -21,7 +21,7 @@ class FaultyCourier implements WebhookSender {
     private final WebhookSender real;
     private final Telling telling;
 
-    FaultyCourier(@Qualifier("courier") WebhookSender real, Telling telling) {
+    FaultyCourier(@Qualifier("webhookSender") WebhookSender real, Telling telling) {
         this.real = real;
         this.telling = telling;
     }
