@@ -2,17 +2,17 @@ package dev.refundfence.model;
 
 import java.util.Locale;
 
-/** How an exchange with the provider ended, for the worker that made it. */
+/** How a call to the provider ended, as seen by the worker that made it. */
 public enum CallOutcome {
-    /** Nothing was heard yet. */
+    /** No result yet. */
     NONE,
-    /** Surely never reached the provider, as far as this execution knows. */
+    /** The request certainly did not reach the provider. */
     NOT_SENT,
-    /** Turned away unprocessed, with a Retry-After. */
+    /** Rejected unprocessed, with a Retry-After. */
     THROTTLED,
     UNKNOWN,
     SUCCEEDED,
-    /** Succeeded under a second id: the provider executed again what had failed under the first. */
+    /** Succeeded under a second refund id: the provider executed a failed refund again. */
     SUCCEEDED_ANEW,
     PENDING,
     FAILED,
@@ -21,7 +21,7 @@ public enum CallOutcome {
 
     static final CallOutcome[] ALL = values();
 
-    /** Whether the provider said it, so that it is an observation. */
+    /** Whether this is a reply about the refund, which is stored as an observation. */
     public boolean isEvidence() {
         return compareTo(UNKNOWN) > 0;
     }

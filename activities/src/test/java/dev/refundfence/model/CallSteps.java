@@ -5,7 +5,7 @@ import dev.refundfence.model.Provider.Verdict;
 import dev.refundfence.refund.BeginAnswer.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** Begin-call, the exchange with the provider, and what is heard of it. */
+/** Steps of a call: begin-call, the exchange with the provider, and its result. */
 final class CallSteps {
     private final Setting setting;
 
@@ -15,27 +15,27 @@ final class CallSteps {
 
     void offer(World world, int i, Choices<World> choices) {
         switch (world.workers[i].phase) {
-            case HOLDING -> hold(world, i, choices);
+            case HOLDING -> offerBeginCall(world, i, choices);
             case CALLING -> call(world, i, choices);
-            case IDLE, UNCERTAIN, HEARD, TO_WRITE, TO_LOCK, TO_BOOK -> {}
+            case IDLE, UNCERTAIN, HAS_RESULT, TO_WRITE, TO_LOCK, TO_BOOK -> {}
         }
     }
 
-    private void hold(World world, int i, Choices<World> choices) {
+    private void offerBeginCall(World world, int i, Choices<World> choices) {
         Reason refusal = refusal(world, world.workers[i]);
-        choices.step(() -> choices.name(i) + " asks to begin its call: " + word(refusal), next -> begin(next, i));
+        choices.step(() -> choices.name(i) + " runs begin-call: " + word(refusal), next -> begin(next, i));
         if (refusal == null) {
             choices.fault(
                     Fault.LOST_COMMIT,
-                    () -> choices.name(i) + " begins its call, the COMMIT's answer is lost, and it calls nobody",
+                    () -> choices.name(i) + " commits begin-call, gets no acknowledgement, and makes no call",
                     next -> {
                         begin(next, i);
-                        next.workers[i].hears(CallOutcome.UNKNOWN);
+                        next.workers[i].receives(CallOutcome.UNKNOWN);
                     });
         }
     }
 
-    /** The checks in the order of {@code Calls}; null if the call may begin. */
+    /** Why begin-call refuses, checked in the order of {@code FencedCalls}; null if the call may begin. */
     private @Nullable Reason refusal(World world, Worker worker) {
         if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !world.fenceHolds(setting, worker)) {
             return Reason.SUPERSEDED;
@@ -63,14 +63,14 @@ final class CallSteps {
         return refusal == null ? "begun" : refusal.word();
     }
 
-    /** The transaction, and what its worker makes of the answer. */
+    /** The begin-call transaction, and the worker's reaction to its result. */
     void begin(World world, int i) {
         Worker worker = world.workers[i];
-        Row row = world.rows[worker.attempt];
+        AttemptRow row = world.rows[worker.attempt];
         Reason refusal = refusal(world, worker);
         world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> word(refusal));
         if (refusal == null) {
-            begun(world, worker, row);
+            startCall(world, worker, row);
         } else if (refusal == Reason.SUPERSEDED) {
             worker.forget();
         } else {
@@ -79,64 +79,64 @@ final class CallSteps {
         }
     }
 
-    /** Judged at the call itself: between the decision and here lie waits of any length. */
+    /** Checked at the call, because any amount of time may have passed since the decision to send. */
     private boolean mayResend(World world) {
         return (setting.contract().mayResend && world.job.keyAge == 0) || world.isRefusedForNow(setting);
     }
 
-    /** What no begin-call may let through is judged here from the state, whatever the checks before said. */
-    private void begun(World world, Worker worker, Row row) {
+    /** Finds violations from the state alone, independently of the guards in {@link #refusal}. */
+    private void startCall(World world, Worker worker, AttemptRow row) {
         boolean send = worker.kind == ClaimKind.SEND;
         if (row.called) {
-            world.breaches(Breach.CALLED_TWICE);
+            world.recordViolation(Violation.CALLED_TWICE);
         }
         if (send && isTakeover(world, worker.attempt)) {
-            world.breaches(Breach.NO_LOOK_UP_FIRST);
+            world.recordViolation(Violation.NO_LOOK_UP_FIRST);
         }
         if (send && world.openSends() > 0 && !mayResend(world)) {
-            world.breaches(Breach.RESENT_WITHOUT_PROMISE);
+            world.recordViolation(Violation.RESENT_WITHOUT_PROMISE);
         }
         if (world.job.leaseOver && world.isNewestHolder(worker)) {
-            world.breaches(Breach.CALL_OVERTAKEN);
+            world.recordViolation(Violation.CALL_OVERTAKEN);
         }
         if (send && world.job.state.isClosed()) {
-            world.breaches(Breach.SENT_WHEN_CLOSED);
+            world.recordViolation(Violation.SENT_WHEN_CLOSED);
         }
         if (send && Evidence.stored(world).provesPaid()) {
-            world.breaches(Breach.SENT_OVER_PROOF);
+            world.recordViolation(Violation.SENT_OVER_PROOF);
         }
         if (world.job.retryAfter) {
-            world.breaches(Breach.CALL_TOO_EARLY);
+            world.recordViolation(Violation.CALL_TOO_EARLY);
         }
         if (world.job.claimOld) {
-            world.breaches(Breach.CALL_TOO_LATE);
+            world.recordViolation(Violation.CALL_TOO_LATE);
         }
         row.called = true;
-        row.landed = !send && world.job.flightOver;
+        row.afterMaxInFlight = !send && world.job.maxInFlightOver;
         if (send) {
-            world.job.flightOver = false;
+            world.job.maxInFlightOver = false;
         }
         worker.phase = Worker.Phase.CALLING;
     }
 
-    /** The claim before never ended: it was taken over. */
+    /** Whether the previous claim was taken over instead of ended by a write. */
     private static boolean isTakeover(World world, int attempt) {
         return attempt > 1 && !world.rows[attempt - 1].ended;
     }
 
-    /** One exchange at most. The lease may have passed meanwhile: nothing stops a request, and that is the point. */
+    /** Makes at most one exchange. The lease may have ended meanwhile, which does not stop the request. */
     private void call(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
         if (worker.kind != ClaimKind.SEND && setting.contract() == Contract.NO_LOOK_UP) {
             choices.step(
-                    () -> choices.name(i) + " has no way to ask the provider",
-                    next -> next.workers[i].hears(CallOutcome.UNKNOWN));
+                    () -> choices.name(i) + " cannot look the refund up: the provider has no look-up",
+                    next -> next.workers[i].receives(CallOutcome.UNKNOWN));
             return;
         }
         if (worker.stalled) {
             choices.step(
                     () -> choices.name(i) + " sees that too much time has passed since begin-call, and sends nothing",
-                    next -> next.workers[i].hears(CallOutcome.UNKNOWN));
+                    next -> next.workers[i].receives(CallOutcome.UNKNOWN));
         } else if (worker.kind == ClaimKind.SEND) {
             send(world, i, choices);
         } else {
@@ -146,61 +146,61 @@ final class CallSteps {
             choices.fault(
                     Fault.UNREACHABLE,
                     () -> choices.name(i) + " cannot connect: not sent",
-                    next -> next.workers[i].hears(CallOutcome.NOT_SENT));
+                    next -> next.workers[i].receives(CallOutcome.NOT_SENT));
             choices.fault(
                     Fault.THROTTLE,
-                    () -> choices.name(i) + " is turned away with a Retry-After",
-                    next -> next.workers[i].hears(CallOutcome.THROTTLED));
+                    () -> choices.name(i) + " is rate-limited with a Retry-After",
+                    next -> next.workers[i].receives(CallOutcome.THROTTLED));
         }
     }
 
     private void lookUp(World world, int i, Choices<World> choices) {
-        CallOutcome answer = world.provider.lookedUp();
+        CallOutcome outcome = world.provider.lookedUp();
         choices.step(
-                () -> choices.name(i) + " looks the refund up and hears: " + answer.word(),
-                next -> next.workers[i].hears(answer));
+                () -> choices.name(i) + " looks the refund up: " + outcome.word(),
+                next -> next.workers[i].receives(outcome));
         choices.fault(
                 Fault.LOST_REPLY,
-                () -> choices.name(i) + " looks the refund up and hears no answer",
-                next -> next.workers[i].hears(CallOutcome.UNKNOWN));
+                () -> choices.name(i) + " looks the refund up and gets no reply",
+                next -> next.workers[i].receives(CallOutcome.UNKNOWN));
     }
 
     private void send(World world, int i, Choices<World> choices) {
-        boolean judged = world.provider.judges(setting.keyOf(world.workers[i]), setting.contract());
+        boolean evaluated = world.provider.evaluates(setting.keyOf(world.workers[i]), setting.contract());
         arrives(world, i, Verdict.EXECUTE, choices);
-        if (judged && setting.has(Fault.PENDING) && world.provider.refund == Refund.NONE) {
+        if (evaluated && setting.has(Fault.PENDING) && world.provider.refund == Refund.NONE) {
             arrives(world, i, Verdict.ACCEPT, choices);
         }
-        if (judged && setting.has(Fault.REFUSE)) {
+        if (evaluated && setting.has(Fault.REFUSE)) {
             arrives(world, i, Verdict.REFUSE, choices);
         }
         choices.fault(
                 Fault.LOST_REQUEST,
-                () -> choices.name(i) + " sends the order, which is lost; it hears nothing",
-                next -> next.workers[i].hears(CallOutcome.UNKNOWN));
+                () -> choices.name(i) + " sends the refund; the request is lost",
+                next -> next.workers[i].receives(CallOutcome.UNKNOWN));
         if (!world.provider.wireIsFull()) {
             choices.fault(
                     Fault.DELAY,
-                    () -> choices.name(i) + " sends the order, which stays on the wire; it hears nothing",
+                    () -> choices.name(i) + " sends the refund; the request is delayed, and no reply comes",
                     next -> {
                         next.provider.delay(setting.keyOf(next.workers[i]));
-                        next.workers[i].hears(CallOutcome.UNKNOWN);
+                        next.workers[i].receives(CallOutcome.UNKNOWN);
                     });
         }
     }
 
-    /** The request reaches the provider; slowness before or after is the same as a worker that waits. */
+    /** The request reaches the provider. Network delay needs no step of its own: it is equivalent to a slow worker. */
     private void arrives(World world, int i, Verdict verdict, Choices<World> choices) {
         choices.step(
-                () -> choices.name(i) + " sends the order and hears: " + told(world, i, verdict),
-                next -> next.workers[i].hears(receive(next, i, verdict)));
+                () -> choices.name(i) + " sends the refund and receives: " + preview(world, i, verdict),
+                next -> next.workers[i].receives(receive(next, i, verdict)));
         choices.fault(
                 Fault.LOST_REPLY,
-                () -> choices.name(i) + " sends the order; the provider decides (" + told(world, i, verdict)
+                () -> choices.name(i) + " sends the refund; the provider decides (" + preview(world, i, verdict)
                         + ") and its reply is lost",
                 next -> {
                     receive(next, i, verdict);
-                    next.workers[i].hears(CallOutcome.UNKNOWN);
+                    next.workers[i].receives(CallOutcome.UNKNOWN);
                 });
     }
 
@@ -208,8 +208,8 @@ final class CallSteps {
         return world.provider.receives(setting.keyOf(world.workers[i]), setting.contract(), verdict);
     }
 
-    /** What {@link #receive} would answer; nothing happens. */
-    private String told(World world, int i, Verdict verdict) {
+    /** Describes what {@link #receive} would return, without changing the state. */
+    private String preview(World world, int i, Verdict verdict) {
         return world.provider
                 .copy()
                 .receives(setting.keyOf(world.workers[i]), setting.contract(), verdict)

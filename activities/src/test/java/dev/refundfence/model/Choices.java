@@ -4,18 +4,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes the steps that are possible in a state. A step is told in words only when somebody asks for the story.
+ * Receives the steps that are possible in a state. Descriptions are lazy, because a search rarely needs them.
  *
  * @param <W> the model's state
  */
 interface Choices<W> {
 
-    /** Something that the protocol, the provider or time may do, with no fault in it. */
-    void step(Supplier<String> words, Consumer<W> effect);
+    /** Offers a step that needs no fault. */
+    void step(Supplier<String> description, Consumer<W> effect);
 
-    /** Something that happens only where {@code fault} may happen. */
-    void fault(Fault fault, Supplier<String> words, Consumer<W> effect);
+    /** Offers a step that is possible only if {@code fault} is enabled. */
+    void fault(Fault fault, Supplier<String> description, Consumer<W> effect);
 
-    /** What a worker is called in a story. */
+    /** The worker's name in step descriptions. */
     String name(int worker);
 }

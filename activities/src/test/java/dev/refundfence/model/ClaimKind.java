@@ -7,7 +7,7 @@ public enum ClaimKind {
     SEND,
     RECONCILE,
 
-    /** A look-up for a closed refund, because evidence speaks against how it was closed. */
+    /** A look-up of a closed refund, made because evidence contradicts its outcome. */
     VERIFY;
 
     static final ClaimKind[] ALL = values();

@@ -3,7 +3,7 @@ package dev.refundfence.model;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundState;
 
-/** Claim and takeover: one short transaction, and what becomes of it when its COMMIT is not answered. */
+/** Steps of a claim or takeover, including a COMMIT that is not acknowledged. */
 final class ClaimSteps {
     private final Setting setting;
 
@@ -13,50 +13,51 @@ final class ClaimSteps {
 
     void offer(World world, int i, Choices<World> choices) {
         switch (world.workers[i].phase) {
-            case IDLE -> askNew(world, i, choices);
-            case UNCERTAIN -> askAgain(i, choices);
-            case HOLDING, CALLING, HEARD, TO_WRITE, TO_LOCK, TO_BOOK -> {}
+            case IDLE -> offerNew(world, i, choices);
+            case UNCERTAIN -> offerRepeat(i, choices);
+            case HOLDING, CALLING, HAS_RESULT, TO_WRITE, TO_LOCK, TO_BOOK -> {}
         }
     }
 
-    private void askNew(World world, int i, Choices<World> choices) {
-        if (world.run == SweepSteps.Run.AWAKE && world.job.isClaimable() && hasRoom(world)) {
-            askFor(kindOfNext(world), world, i, choices);
+    private void offerNew(World world, int i, Choices<World> choices) {
+        if (world.run == SweepSteps.Run.AWAKE && world.job.isClaimable() && hasClaimsLeft(world)) {
+            offerClaim(kindOfNext(world), world, i, choices);
         }
     }
 
-    /** A COMMIT without an answer was either carried out or not, and the worker cannot tell which. */
-    private void askFor(ClaimKind kind, World world, int i, Choices<World> choices) {
+    /** After an unacknowledged COMMIT the worker does not know whether the claim exists, so both cases are offered. */
+    private void offerClaim(ClaimKind kind, World world, int i, Choices<World> choices) {
         int id = world.freshClaimId();
         int attempt = world.job.attempt + 1;
-        choices.step(() -> choices.name(i) + claims(world, attempt, kind), next -> claim(next, i, id));
+        choices.step(() -> choices.name(i) + describeClaim(world, attempt, kind), next -> claim(next, i, id));
         choices.fault(
                 Fault.LOST_COMMIT,
-                () -> choices.name(i) + claims(world, attempt, kind) + ", and the COMMIT's answer is lost",
+                () -> choices.name(i) + describeClaim(world, attempt, kind) + ", and the COMMIT is not acknowledged",
                 next -> {
                     claim(next, i, id);
                     next.workers[i].phase = Worker.Phase.UNCERTAIN;
                 });
         choices.fault(
                 Fault.LOST_COMMIT,
-                () -> choices.name(i) + " asks for attempt " + attempt + ", and its connection dies before the COMMIT",
+                () -> choices.name(i) + " tries to claim attempt " + attempt
+                        + ", and its connection dies before the COMMIT",
                 next -> {
                     next.workers[i].holds(attempt, id, kind);
                     next.workers[i].phase = Worker.Phase.UNCERTAIN;
                 });
     }
 
-    private void askAgain(int i, Choices<World> choices) {
-        choices.step(() -> choices.name(i) + " asks for its claim again", next -> repeat(next, i));
+    private void offerRepeat(int i, Choices<World> choices) {
+        choices.step(() -> choices.name(i) + " repeats its claim", next -> repeat(next, i));
         if (!setting.keeps(Guard.CALL_ONLY_WHEN_PROVEN)) {
-            choices.step(() -> choices.name(i) + " goes on as if its claim had been committed", next -> {
+            choices.step(() -> choices.name(i) + " continues as if its claim had been committed", next -> {
                 next.workers[i].phase = Worker.Phase.HOLDING;
-                next.breaches(Breach.UNPROVEN_CLAIM);
+                next.recordViolation(Violation.UNPROVEN_CLAIM);
             });
         }
     }
 
-    /** The row tells the truth by the claim id; the number alone could be another machine's. */
+    /** A repeated claim is recognised by its claim id, because another worker may hold the same attempt number. */
     private void repeat(World world, int i) {
         Worker worker = world.workers[i];
         if (!setting.keeps(Guard.CLAIM_ID_ON_REPEAT)
@@ -64,25 +65,25 @@ final class ClaimSteps {
                 && world.job.state == RefundState.RUNNING
                 && world.job.attempt == worker.attempt) {
             worker.holds(worker.attempt, world.job.claimId, world.rows[worker.attempt].kind);
-            world.breaches(Breach.TWO_HOLDERS);
-        } else if (isGiven(world, worker.claimId) && !hasRoom(world)) {
+            world.recordViolation(Violation.TWO_HOLDERS);
+        } else if (isGranted(world, worker.claimId) && !hasClaimsLeft(world)) {
             worker.forget();
         } else {
             claim(world, i, worker.claimId);
         }
     }
 
-    /** The bound on claims keeps the search finite. Pauses and the gate only make a claim wait, so they are left out. */
-    private boolean hasRoom(World world) {
+    /** The limit on claims keeps the search finite. Pauses and the gate only delay a claim, so they are not modelled. */
+    private boolean hasClaimsLeft(World world) {
         return world.job.attempt < setting.claims();
     }
 
-    /** Whether asking with this id makes a new attempt. */
-    static boolean isGiven(World world, int id) {
-        return !world.wasGiven(id) && world.job.isClaimable();
+    /** Whether a claim with this id would start a new attempt. */
+    static boolean isGranted(World world, int id) {
+        return !world.wasGranted(id) && world.job.isClaimable();
     }
 
-    /** Whoever takes over does not know what the one before has begun, so it asks first. */
+    /** A takeover looks up first, because the previous holder may have begun a send. */
     private ClaimKind kindOfNext(World world) {
         return switch (world.job.state) {
             case READY -> world.job.next;
@@ -92,12 +93,12 @@ final class ClaimSteps {
         };
     }
 
-    /** The transaction under the row's lock. The same id gets the same fence while it holds the refund. */
+    /** The claim transaction. Repeating a claim id returns the same fence while that claim holds the refund. */
     void claim(World world, int i, int id) {
-        if (isGiven(world, id)) {
-            take(world, id, kindOfNext(world));
+        if (isGranted(world, id)) {
+            grant(world, id, kindOfNext(world));
         }
-        world.trace.add(i, () -> new Operation.Claim(id), () -> answer(world, id));
+        world.trace.add(i, () -> new Operation.Claim(id), () -> result(world, id));
         if (world.job.claimId == id) {
             world.workers[i].holds(world.job.attempt, id, world.rows[world.job.attempt].kind);
         } else {
@@ -105,12 +106,12 @@ final class ClaimSteps {
         }
     }
 
-    private static String answer(World world, int id) {
+    private static String result(World world, int id) {
         Job job = world.job;
         if (job.claimId == id) {
             return job.next.word() + " " + job.attempt;
         }
-        if (world.wasGiven(id)) {
+        if (world.wasGranted(id)) {
             return "spent";
         }
         if (job.due == Due.NEVER) {
@@ -119,7 +120,7 @@ final class ClaimSteps {
         return job.claimId == 0 ? "not_due" : "busy";
     }
 
-    private static void take(World world, int id, ClaimKind kind) {
+    private static void grant(World world, int id, ClaimKind kind) {
         Job job = world.job;
         if (job.claimId != 0) {
             world.rows[job.attempt].endedAs = Cause.TAKEN_OVER.word();
@@ -137,7 +138,7 @@ final class ClaimSteps {
         world.rows[job.attempt].kind = kind;
     }
 
-    private static String claims(World world, int attempt, ClaimKind kind) {
+    private static String describeClaim(World world, int attempt, ClaimKind kind) {
         String verb = world.job.claimId != 0 ? " takes over with attempt " : " claims attempt ";
         return verb + attempt + " (" + kind.word() + ")";
     }

@@ -3,11 +3,11 @@ package dev.refundfence.model;
 import java.util.Arrays;
 
 /**
- * Packs a state into a few words and unpacks it again. Each part of a state names its fields once, in one method that serves both
- * directions, so that writing and reading cannot disagree.
+ * Packs a state into a few 64-bit words and unpacks it. Each part of a state lists its fields in one method that serves both directions, so
+ * that writing and reading cannot disagree.
  */
 final class Codec {
-    /** Every state of every model here fits into so many words. */
+    /** The number of 64-bit words in a packed state. */
     static final int WORDS = 4;
 
     private final long[] words = new long[WORDS];
@@ -30,7 +30,9 @@ final class Codec {
         return words;
     }
 
-    /** Writes {@code value} and returns it, or ignores it and returns what is read. A field never crosses a word's end. */
+    /**
+     * When writing, stores and returns {@code value}; when reading, ignores it and returns the stored value. A field never spans two words.
+     */
     int bits(int value, int width) {
         if ((position & 63) + width > 64) {
             position = (position | 63) + 1;
@@ -53,9 +55,9 @@ final class Codec {
         return bits(value ? 1 : 0, 1) != 0;
     }
 
-    // The place of a word within its enum lives no longer than one search, so that it may change from build to build.
+    // Ordinals are safe here: a packed state does not outlive its search.
     @SuppressWarnings("EnumOrdinal")
-    <E extends Enum<E>> E word(E value, E[] all) {
+    <E extends Enum<E>> E constant(E value, E[] all) {
         int width = 32 - Integer.numberOfLeadingZeros(all.length - 1);
         return all[bits(value.ordinal(), width)];
     }

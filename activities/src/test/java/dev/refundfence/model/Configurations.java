@@ -5,15 +5,15 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * Everything that is searched: each contract without faults, with each fault alone and with each pair of faults. The usual bound is
- * three claims; {@code -Dmodel.claims=4} searches further and meets ten times as many states and wants {@code -Xmx4g}.
+ * The configurations to search: each contract with no fault, each single fault and each pair of faults. The default limit is three claims;
+ * {@code -Dmodel.claims=4} visits ten times as many states and needs {@code -Xmx4g}.
  */
 final class Configurations {
     private static final int CLAIMS = Integer.getInteger("model.claims", 3);
 
     private Configurations() {}
 
-    /** A row of the report: a contract, and a fault with each that comes after it, so that no pair is searched twice. */
+    /** One line of the report: a contract and a fault, paired with itself and each later fault so that no pair is searched twice. */
     record Group(String name, List<Setting> settings) {}
 
     static List<Group> groups() {
@@ -37,7 +37,7 @@ final class Configurations {
         return settings;
     }
 
-    /** One fault at a time: the smaller set on which guards are shown not to be needed. */
+    /** Each contract with each single fault: the smaller set, used to show that a guard is not needed for safety. */
     static List<Setting> singles() {
         List<Setting> settings = new ArrayList<>();
         for (Contract contract : Contract.values()) {

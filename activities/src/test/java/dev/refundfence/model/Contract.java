@@ -1,26 +1,27 @@
 package dev.refundfence.model;
 
-/** What the modelled provider promises about keys and look-ups: the kinds that lead to different decisions. */
+/** What the modelled provider guarantees about keys and look-ups. Each constant leads to different decisions. */
 public enum Contract {
-    /** The stored answer comes again, refusals included. */
-    REPLAYS("The provider replays every stored answer to a key", true, true, false),
-    /** The stored answer of an accepted request comes again; refusals are judged anew, and what had failed is executed again. */
-    EXECUTES_FAILED_AGAIN("The provider judges refused and failed orders anew under the same key", true, false, true),
-    /** No key, no promise: every request that arrives is a new one. */
-    NO_PROMISE("The provider promises nothing about a key", false, false, false),
-    /** Cannot be asked: only its replies and events tell what happened. */
-    NO_LOOK_UP("The provider has no look-up and promises nothing about a key", false, false, false);
+    /** Replays the stored reply, including a refusal. */
+    REPLAYS("The provider replays every stored reply to a key", true, true, false),
+    /** Replays the reply to an accepted request, but evaluates a refused one again and executes a failed one again. */
+    EXECUTES_FAILED_AGAIN(
+            "The provider evaluates refused and failed requests again under the same key", true, false, true),
+    /** Treats every request as new. */
+    NO_PROMISE("The provider ignores idempotency keys", false, false, false),
+    /** Has no look-up: replies and events are the only evidence. */
+    NO_LOOK_UP("The provider has no look-up and ignores idempotency keys", false, false, false);
 
-    final String words;
-    /** Same key, same bytes, while the key is young: not a second refund. */
+    final String description;
+    /** Resending the same request under an unexpired key creates no second refund. */
     final boolean mayResend;
-    /** A refused order stays refused under its key, so that one refusal speaks for all copies. */
+    /** A refusal is stored under the key, so it applies to every request with that key. */
     final boolean storesRefusals;
-    /** An order under a key whose refund had ended without moving money makes a new refund. */
+    /** A request under the key of a failed refund creates a new refund. */
     final boolean executesFailedAgain;
 
-    Contract(String words, boolean mayResend, boolean storesRefusals, boolean executesFailedAgain) {
-        this.words = words;
+    Contract(String description, boolean mayResend, boolean storesRefusals, boolean executesFailedAgain) {
+        this.description = description;
         this.mayResend = mayResend;
         this.storesRefusals = storesRefusals;
         this.executesFailedAgain = executesFailedAgain;

@@ -1,6 +1,6 @@
 package dev.refundfence.model;
 
-/** What {@code next_run_at} says. A backoff may end at any time, so it counts as now. */
+/** The modelled value of {@code next_run_at}. A backoff may end at any time, so it counts as {@link #NOW}. */
 public enum Due {
     NOW,
     AFTER_RETRY_AFTER,

@@ -1,27 +1,27 @@
 package dev.refundfence.model;
 
-/** Authentic messages of the provider. A proof is true of some moment in the past; a hint may be anything. */
+/** Authenticated webhooks of the provider. A proof was true at some time in the past; a hint may be false. */
 public enum Event {
-    SUCCESS_PROOF(0, "event: succeeded"),
-    FAILURE_PROOF(1, "event: failed or came back"),
-    SUCCESS_HINT(2, "hint: succeeded"),
-    FAILURE_HINT(3, "hint: failed");
+    SUCCESS_PROOF(0, "a proof of success"),
+    FAILURE_PROOF(1, "a proof of failure or return"),
+    SUCCESS_HINT(2, "a hint of success"),
+    FAILURE_HINT(3, "a hint of failure");
 
     static final Event[] ALL = values();
-    private final int place;
-    final String words;
+    private final int index;
+    final String description;
 
-    Event(int place, String words) {
-        this.place = place;
-        this.words = words;
+    Event(int index, String description) {
+        this.index = index;
+        this.description = description;
     }
 
-    /** Its place in a set of evidence: the replies to the attempts come first. */
+    /** Its bit in a set of evidence. The lower bits are the replies, one per attempt. */
     public int bit() {
-        return 1 << (World.ATTEMPTS + place);
+        return 1 << (World.ATTEMPTS + index);
     }
 
-    /** The place of the reply to an attempt. */
+    /** The bit of an attempt's reply in a set of evidence. */
     public static int bitOfReply(int attempt) {
         return Evidence.bit(attempt);
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.model;
 
-/** What a set of observations says, whatever the order of their arrival: a proof is never undone by an older status. */
+/** A set of observations as a bit mask. The order of arrival is ignored, so an older status never undoes a proof. */
 final class Evidence {
     private final World world;
     private final int set;
@@ -10,23 +10,23 @@ final class Evidence {
         this.set = set;
     }
 
-    /** All that was ever stored. */
+    /** All stored observations. */
     static Evidence stored(World world) {
         int set = world.events;
         for (int attempt = 1; attempt <= World.ATTEMPTS; attempt++) {
-            if (world.rows[attempt].heard.isEvidence()) {
+            if (world.rows[attempt].result.isEvidence()) {
                 set |= bit(attempt);
             }
         }
         return new Evidence(world, set);
     }
 
-    /** What was stored and waits no more to be read. */
+    /** The stored observations that are not unread. */
     static Evidence read(World world) {
         return new Evidence(world, stored(world).set & ~world.unread);
     }
 
-    /** Only these rows of it. */
+    /** The observations whose bits are in {@code set}. */
     static Evidence of(World world, int set) {
         return new Evidence(world, set);
     }
@@ -39,15 +39,15 @@ final class Evidence {
         return (set & event.bit()) != 0;
     }
 
-    boolean says(CallOutcome answer) {
-        return (set & replies(world, answer)) != 0;
+    boolean says(CallOutcome outcome) {
+        return (set & replies(world, outcome)) != 0;
     }
 
-    /** The set of all replies that say so. */
-    static int replies(World world, CallOutcome answer) {
+    /** The bits of all replies with this outcome. */
+    static int replies(World world, CallOutcome outcome) {
         int replies = 0;
         for (int attempt = 1; attempt <= world.job.attempt; attempt++) {
-            replies |= world.rows[attempt].heard == answer ? bit(attempt) : 0;
+            replies |= world.rows[attempt].result == outcome ? bit(attempt) : 0;
         }
         return replies;
     }
@@ -60,7 +60,7 @@ final class Evidence {
         return says(CallOutcome.SUCCEEDED) || has(Event.SUCCESS_PROOF);
     }
 
-    /** A success that no failure has undone. */
+    /** Whether there is a success that no failure contradicts. */
     boolean provesPaid() {
         return succeededAnew() || (succeededFirst() && !failed());
     }
@@ -69,7 +69,7 @@ final class Evidence {
         return says(CallOutcome.SUCCEEDED_ANEW);
     }
 
-    /** The refund under the first id failed, or its money came back. */
+    /** Whether the provider's first refund failed or was returned. */
     boolean failed() {
         return says(CallOutcome.FAILED) || has(Event.FAILURE_PROOF);
     }
@@ -78,7 +78,7 @@ final class Evidence {
         return has(Event.SUCCESS_HINT) || has(Event.FAILURE_HINT);
     }
 
-    boolean saysOnly(CallOutcome answer) {
-        return set == replies(world, answer);
+    boolean saysOnly(CallOutcome outcome) {
+        return set == replies(world, outcome);
     }
 }

@@ -2,13 +2,13 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 
-/** What evidence does to the refund in the transaction that stores it, and after every write: {@code store.Evidence}. */
+/** Mirrors the store's {@code EvidenceRule}: how evidence affects the refund when it is stored, and after every write. */
 record EvidenceRule(Setting setting) {
     static final int HINTS = Event.SUCCESS_HINT.bit() | Event.FAILURE_HINT.bit();
 
     void arrived(World world, int bit) {
         Job job = world.job;
-        if ((bit & whatMatters(world)) == 0) {
+        if ((bit & relevant(world)) == 0) {
             return;
         }
         world.unread |= bit;
@@ -20,9 +20,9 @@ record EvidenceRule(Setting setting) {
         }
     }
 
-    /** After a write: {@code left} is unread as far as it still matters, and all else is read. */
+    /** After a write, keeps the relevant part of {@code left} unread and marks everything else as read. */
     void leaveUnread(World world, int left) {
-        world.unread = left & whatMatters(world);
+        world.unread = left & relevant(world);
         if (world.unread != 0) {
             makeDue(world);
         }
@@ -33,8 +33,8 @@ record EvidenceRule(Setting setting) {
         return !world.job.state.isClosed() && (unread.succeeded() || unread.failed());
     }
 
-    /** Whether a booked success has bounced, a hint says so, and nobody will read it. */
-    static boolean isBounceForgotten(World world) {
+    /** Whether a booked refund was returned and the hint that says so is already marked as read. */
+    static boolean isReturnMissed(World world) {
         return world.job.state == RefundState.SUCCEEDED
                 && world.provider.refund == Provider.Refund.RETURNED
                 && Evidence.read(world).has(Event.FAILURE_HINT);
@@ -49,8 +49,8 @@ record EvidenceRule(Setting setting) {
         }
     }
 
-    /** All that bears on the outcome of an open refund, or contradicts how it is closed. Events name the provider's first refund. */
-    private int whatMatters(World world) {
+    /** The evidence that affects an open refund or contradicts a closed one. Events refer to the provider's first refund. */
+    private int relevant(World world) {
         int successes =
                 Evidence.replies(world, CallOutcome.SUCCEEDED) | Event.SUCCESS_PROOF.bit() | Event.SUCCESS_HINT.bit();
         int failures =

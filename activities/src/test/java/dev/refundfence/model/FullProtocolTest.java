@@ -3,6 +3,7 @@ package dev.refundfence.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The protocol with all its guards. Each configuration is a search of its own; two run at a time. */
+/** Searches the protocol with all guards in place. Each configuration is one search; two run at a time. */
 class FullProtocolTest {
     private static final int WORKERS = Math.min(2, Runtime.getRuntime().availableProcessors());
 
@@ -44,17 +45,17 @@ class FullProtocolTest {
                 .toList());
     }
 
-    /** Some guards need more faults or claims for their story than the other searches have. */
+    /** Some guards' counterexamples need more faults or claims than the other searches use. */
     @Test
     @Tag("long")
     @Tag("model")
     @Tag("full-size-only")
-    void no_story_of_a_guard_happens_while_the_guard_stands() {
+    void no_counterexample_of_a_guard_occurs_while_the_guard_is_in_place() {
         for (Guard guard : Guard.values()) {
-            if (guard.where.captured() == 0) {
-                Found found = GuardSearch.storyWith(guard);
+            if (guard.scenario.captured() == 0) {
+                SearchResult found = GuardSearch.searchWithAllGuards(guard);
                 assertThat(found.exhausted())
-                        .as("%s: %s", guard.id(), Told.story(found.breach(), found.story()))
+                        .as("%s: %s", guard.id(), found.describe())
                         .isTrue();
             }
         }
@@ -63,60 +64,58 @@ class FullProtocolTest {
     private static void search(List<Configurations.Group> groups) throws Exception {
         long started = System.nanoTime();
         long states = 0;
-        List<String> complaints = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(WORKERS)) {
             for (Configurations.Group group : groups) {
-                List<Checked> checked = check(group, pool);
+                List<CheckResult> checked = check(group, pool);
                 states += report(group, checked);
                 checked.stream()
                         .filter(c -> !c.isClean())
-                        .map(Checked::complaint)
-                        .forEach(complaints::add);
+                        .map(CheckResult::failure)
+                        .forEach(failures::add);
             }
         }
         System.out.printf(
-                "model: %d searches, %,d states, %d complaints in %d s%n",
+                "model: %d searches, %,d states, %d failures in %d s%n",
                 groups.stream().mapToInt(group -> group.settings().size()).sum(),
                 states,
-                complaints.size(),
+                failures.size(),
                 (System.nanoTime() - started) / 1_000_000_000);
 
-        assertThat(complaints).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
     void two_refunds_of_one_payment_leave_each_other_alone() {
         for (int captured = 1; captured <= 2; captured++) {
-            Setting setting = Where.two(captured, Fault.LOST_REPLY, Fault.LOST_REQUEST, Fault.WEBHOOK)
+            Setting setting = Scenario.two(captured, Fault.LOST_REPLY, Fault.LOST_REQUEST, Fault.WEBHOOK)
                     .setting();
             PairModel model = new PairModel(setting, captured);
-            Search<Pair> search = new Search<>(model, setting.faults(), Breach.SAFETY, 100_000);
-            Found found = search.run();
+            Search<PairModel.Pair> search = new Search<>(model, setting.faults(), Violation.SAFETY, 100_000);
+            SearchResult found = search.run();
             System.out.printf(
                     "model: two refunds, room for %d: %,d states, depth %d%n", captured, found.states(), found.depth());
 
-            assertThat(found.isClean())
-                    .as(Told.story(found.breach(), found.story()))
-                    .isTrue();
+            assertThat(found.isClean()).as(found.describe()).isTrue();
             assertThat(found.exhausted()).isTrue();
             assertThat(new Progress<>(model).firstStuck(search.table(), 1)).isNegative();
         }
     }
 
-    private static List<Checked> check(Configurations.Group group, ExecutorService pool)
+    private static List<CheckResult> check(Configurations.Group group, ExecutorService pool)
             throws InterruptedException, ExecutionException {
-        List<Future<Checked>> running = new ArrayList<>();
+        List<Future<CheckResult>> running = new ArrayList<>();
         for (Setting setting : group.settings()) {
-            running.add(pool.submit(() -> Checked.of(setting)));
+            running.add(pool.submit(() -> CheckResult.of(setting)));
         }
-        List<Checked> checked = new ArrayList<>();
-        for (Future<Checked> one : running) {
+        List<CheckResult> checked = new ArrayList<>();
+        for (Future<CheckResult> one : running) {
             checked.add(one.get());
         }
         return checked;
     }
 
-    private static long report(Configurations.Group group, List<Checked> checked) {
+    private static long report(Configurations.Group group, List<CheckResult> checked) {
         long states = checked.stream().mapToLong(c -> c.found().states()).sum();
         int depth = checked.stream().mapToInt(c -> c.found().depth()).max().orElse(0);
         long millis =
@@ -131,5 +130,42 @@ class FullProtocolTest {
                 millis / 1000.0,
                 exhausted ? "exhausted" : "NOT EXHAUSTED");
         return states;
+    }
+
+    /**
+     * The result of checking one configuration for violations and for progress.
+     *
+     * @param setting what was searched
+     * @param found the result of the search for violations
+     * @param stuck the path to the nearest state from which the refund cannot finish; empty if there is none
+     */
+    private record CheckResult(Setting setting, SearchResult found, List<String> stuck) {
+        private static final int BOUND = Integer.getInteger("model.bound", 20_000_000);
+        /** With two or more faults, progress is checked for every STRIDE-th state only. */
+        private static final int STRIDE = Integer.getInteger("model.progress.stride", 16);
+
+        static CheckResult of(Setting setting) {
+            Search<World> search =
+                    new Search<>(new RefundModel(setting), setting.faults(), EnumSet.allOf(Violation.class), BOUND);
+            SearchResult found = search.run();
+            int stride = setting.faults().size() < 2 ? 1 : STRIDE;
+            int stuck = Progress.of(setting).firstStuck(search.table(), stride);
+            return new CheckResult(setting, found, stuck < 0 ? List.of() : search.steps(stuck));
+        }
+
+        boolean isClean() {
+            return found.isClean() && found.exhausted() && stuck.isEmpty();
+        }
+
+        /** Describes the failure for an assertion message. */
+        String failure() {
+            if (!found.isClean()) {
+                return setting.description() + ": " + found.describe();
+            }
+            String why = found.exhausted()
+                    ? SearchResult.describe(Violation.STUCK, stuck)
+                    : "the search reached its limit of states";
+            return setting.description() + ": " + why;
+        }
     }
 }

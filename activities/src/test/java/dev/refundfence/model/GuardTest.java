@@ -9,50 +9,50 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The protocol with one guard taken away: either something forbidden happens, or the guard keeps a promise and no more. */
+/** Removes one guard at a time: either a violation follows, or the guard is shown not to be needed for safety. */
 class GuardTest {
 
-    static List<Guard> withStory() {
+    static List<Guard> withCounterexample() {
         return Arrays.stream(Guard.values())
-                .filter(guard -> guard.foundAs != Breach.NONE)
+                .filter(guard -> guard.violation != Violation.NONE)
                 .toList();
     }
 
-    static List<Guard> keptForPromise() {
+    static List<Guard> notNeededForSafety() {
         return Arrays.stream(Guard.values())
                 .filter(guard -> !guard.isNeededForSafety())
                 .toList();
     }
 
     @ParameterizedTest
-    @MethodSource("withStory")
-    void each_guard_has_a_story_that_happens_without_it(Guard guard) {
-        Found found = Stories.of(guard);
+    @MethodSource("withCounterexample")
+    void each_guard_has_a_counterexample_without_it(Guard guard) {
+        SearchResult found = GuardSearch.counterexample(guard);
         System.out.printf(
                 "model: without %-28s %s in %s at depth %d of %,d states%s%n",
                 guard.id(),
-                found.breach(),
-                guard.where.setting().words(),
+                found.violation(),
+                guard.scenario.setting().description(),
                 found.depth(),
                 found.states(),
-                Told.story(found.breach(), found.story()));
+                found.describe());
 
-        assertThat(found.breach()).isEqualTo(guard.foundAs);
+        assertThat(found.violation()).isEqualTo(guard.violation);
     }
 
     @ParameterizedTest
-    @MethodSource("keptForPromise")
+    @MethodSource("notNeededForSafety")
     @Tag("long")
     @Tag("model")
-    void a_guard_that_is_kept_for_a_promise_is_not_needed_for_safety(Guard guard) {
+    void a_guard_that_is_kept_for_another_reason_is_not_needed_for_safety(Guard guard) {
         List<Setting> settings = new ArrayList<>(Configurations.singles());
-        settings.add(guard.where.setting());
+        settings.add(guard.scenario.setting());
         long states = 0;
         for (Setting setting : settings) {
-            Found found = GuardSearch.safetyWithout(guard, setting);
+            SearchResult found = GuardSearch.safetyWithout(guard, setting);
             states += found.states();
             assertThat(found.isClean() && found.exhausted())
-                    .as("%s: %s", setting.words(), Told.story(found.breach(), found.story()))
+                    .as("%s: %s", setting.description(), found.describe())
                     .isTrue();
         }
         System.out.printf("model: without %-28s safe in %,d states%n", guard.id(), states);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class GuardsPageTest {
 
-    // Tests run in their module's folder; the build also says where the project is.
+    // Tests run in their module's folder, unless the build passes the project root.
     private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing-guards.md");
 
     @Test
@@ -21,7 +21,7 @@ class GuardsPageTest {
         }
 
         assertThat(Files.readString(PAGE))
-                .as("docs/fencing-guards.md is not what the model finds; write it anew: %s", GuardsPage.REWRITE)
+                .as("docs/fencing-guards.md is out of date; regenerate it: %s", GuardsPage.REWRITE)
                 .isEqualTo(text);
     }
 }

@@ -7,38 +7,38 @@ final class Job {
     RefundState state = RefundState.READY;
     ClaimKind next = ClaimKind.SEND;
     int attempt;
-    /** 0 is null. */
+    /** 0 means NULL. */
     int claimId;
 
     boolean leaseOver;
-    /** The last begun send's {@code called_at} + max_in_flight has passed. */
-    boolean flightOver;
-    /** Since {@code first_sent_at}: 0 young, 1 within the margin of the key's life, 2 the provider may have forgotten the key. */
+    /** Whether max_in_flight has passed since the last send's {@code called_at}. */
+    boolean maxInFlightOver;
+    /** The key's age since {@code first_sent_at}: 0 young, 1 close to expiry, 2 possibly forgotten by the provider. */
     int keyAge;
-    /** What is reserved and what is booked as refunded, in amounts of this refund; booked starts at 1 so that it can go wrong. */
+    /** Reserved and booked amounts, in multiples of this refund. {@code booked} is offset by 1, so that a wrong reversal shows. */
     int reserved = 1;
 
     int booked = 1;
     int businessRows;
     boolean alerted;
-    /** The provider's second refund id is the one that is booked. */
+    /** Whether the booked id is the provider's second refund id. */
     boolean bookedAnew;
-    /** The claim is older than a call may begin. */
+    /** Whether the claim is too old to begin a call. */
     boolean claimOld;
 
     Due due = Due.NOW;
     /** {@code not_before} lies in the future. */
     boolean notBefore;
-    /** No column: a Retry-After that a write has seen is still running. Closing, and a person's order, overrule it. */
+    /** Not a column: whether a Retry-After that a write has read is still running. Closing or an operator's resolution clears it. */
     boolean retryAfter;
 
     void code(Codec codec) {
-        state = codec.word(state, Worker.STATES);
-        next = codec.word(next, ClaimKind.ALL);
+        state = codec.constant(state, Worker.STATES);
+        next = codec.constant(next, ClaimKind.ALL);
         attempt = codec.bits(attempt, 3);
         claimId = codec.bits(claimId, 3);
         leaseOver = codec.flag(leaseOver);
-        flightOver = codec.flag(flightOver);
+        maxInFlightOver = codec.flag(maxInFlightOver);
         keyAge = codec.bits(keyAge, 2);
         reserved = codec.bits(reserved, 1);
         booked = codec.bits(booked, 2);
@@ -46,17 +46,17 @@ final class Job {
         alerted = codec.flag(alerted);
         bookedAnew = codec.flag(bookedAnew);
         claimOld = codec.flag(claimOld);
-        due = codec.word(due, Due.ALL);
+        due = codec.constant(due, Due.ALL);
         notBefore = codec.flag(notBefore);
         retryAfter = codec.flag(retryAfter);
     }
 
-    /** What the payment's row says is refunded: 0 or 1, unless a booking was made or undone twice. */
+    /** The refunded amount in the payment's row: 0 or 1, unless a booking was made or reversed twice. */
     int refunded() {
         return booked - 1;
     }
 
-    /** Whether a claim would be given now. */
+    /** Whether a claim would be granted now. */
     boolean isClaimable() {
         return claimId == 0 ? due == Due.NOW : leaseOver;
     }

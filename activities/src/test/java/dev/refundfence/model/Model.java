@@ -7,10 +7,10 @@ package dev.refundfence.model;
  */
 interface Model<W> {
 
-    /** A new state, in which the story begins. */
+    /** Returns a new initial state. */
     W initial();
 
-    /** Packs a state, in a canonical form. Answers whether the two workers changed places for it. */
+    /** Packs a state in canonical form. Returns whether the two workers were swapped to get that form. */
     boolean write(W state, Codec codec);
 
     void read(W state, Codec codec, long[] source, int offset);
@@ -18,9 +18,9 @@ interface Model<W> {
     /** Offers every step that is possible. */
     void offer(W state, Choices<W> choices);
 
-    /** What is wrong with this state: {@link Breach#NONE} if nothing. */
-    Breach judge(W state);
+    /** The violation in this state; {@link Violation#NONE} if there is none. */
+    Violation check(W state);
 
-    /** Whether a refund may rest here for ever: it is closed or with a person, and nothing is left to read. */
+    /** Whether the refund needs no more work: it is closed or in review, and has no unread evidence. */
     boolean isAtRest(W state);
 }

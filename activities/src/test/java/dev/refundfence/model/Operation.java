@@ -3,43 +3,40 @@ package dev.refundfence.model;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.review.Resolution;
 
-/**
- * What somebody asks of the database: one transaction, with all that it was told beforehand. Claims are numbers that stand for random
- * ids.
- */
+/** One database transaction with its arguments. Small numbers stand for the random claim ids. */
 public sealed interface Operation {
 
-    /** Asks for the refund. */
+    /** Claims the refund. */
     record Claim(int claim) implements Operation {}
 
-    /** Asks to begin the call of this claim. */
+    /** Begin-call for this claim. */
     record Begin(Holder holder) implements Operation {}
 
-    /** Stores what the call's own execution heard; of a silence only the word is kept. */
+    /** Stores a call result. An unknown result is recorded on the attempt but is no observation. */
     record StoreResult(Holder holder, CallOutcome outcome) implements Operation {}
 
-    /** A holder's write, and which of the possible decisions it takes. */
+    /** A holder's write with the decision that it takes. */
     record Write(Holder holder, WriteDecision decision) implements Operation {}
 
-    /** A person's decision on what was seen. {@code anew}: it names the provider's second refund. */
+    /** An operator's resolution of the version that the operator saw. {@code anew}: it names the provider's second refund. */
     record Resolve(Version version, Resolution resolution, boolean anew) implements Operation {}
 
-    /** A customer's cancel. */
+    /** A customer's cancellation. */
     record Cancel() implements Operation {}
 
-    /** An authentic message of the provider is stored. */
+    /** Stores an authenticated webhook. */
     record StoreEvent(Event event) implements Operation {}
 
-    /** Time goes by: nobody's transaction. */
+    /** Lets time pass. This is not a transaction. */
     record Pass(Time time) implements Operation {}
 
-    /** A fence, and what its claim is for. */
+    /** A fence and the kind of its claim. */
     record Holder(int attempt, int claim, ClaimKind kind) {}
 
-    /** What was seen of a refund. */
+    /** The state and attempt that an operator saw. */
     record Version(RefundState state, int attempt) {}
 
-    /** What may have passed. */
+    /** The periods that can end. */
     enum Time {
         LEASE,
         FLIGHT,

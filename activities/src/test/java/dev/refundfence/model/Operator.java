@@ -2,34 +2,34 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 
-/** A person who has looked at a refund and at the provider, and acts on it some time later. */
+/** An operator who inspects the refund and the provider, and acts on that information later. */
 final class Operator {
     boolean looked;
     RefundState seen = RefundState.READY;
     int attempt;
-    /** No request of ours could still be on its way to the provider then: before that, a release is refused as too early. */
-    boolean landed;
+    /** Whether no request could still be in flight at the inspection. Otherwise a release is refused as too early. */
+    boolean afterMaxInFlight;
     /** The provider showed the refund as done. */
     boolean sawMoney;
-    /** The provider showed no refund, neither done nor on its way. */
+    /** The provider showed neither a completed nor a pending refund. */
     boolean sawNothing;
-    /** The provider had the money moved and did not show it: no protocol corrects what a person was shown. */
+    /** The provider hid the refund from the operator, which no protocol can correct. */
     boolean misled;
 
-    /** It showed the refund under a second id. */
+    /** The provider showed the refund under a second id. */
     boolean sawAnew;
-    /** A hint of failure was stored before, so what the provider showed is newer. */
+    /** A hint of failure was stored before the inspection, so what the provider showed is newer. */
     boolean sawHint;
 
     int acts;
-    /** A release was made in good faith on what the provider did not show. */
+    /** The operator released the refund because the provider hid it. */
     boolean releasedMisled;
 
     void code(Codec codec) {
         looked = codec.flag(looked);
-        seen = codec.word(seen, Worker.STATES);
+        seen = codec.constant(seen, Worker.STATES);
         attempt = codec.bits(attempt, 3);
-        landed = codec.flag(landed);
+        afterMaxInFlight = codec.flag(afterMaxInFlight);
         sawMoney = codec.flag(sawMoney);
         sawNothing = codec.flag(sawNothing);
         misled = codec.flag(misled);
@@ -39,11 +39,11 @@ final class Operator {
         releasedMisled = codec.flag(releasedMisled);
     }
 
-    void turnsAway() {
+    void reset() {
         looked = false;
         seen = RefundState.READY;
         attempt = 0;
-        landed = false;
+        afterMaxInFlight = false;
         sawMoney = false;
         sawNothing = false;
         misled = false;

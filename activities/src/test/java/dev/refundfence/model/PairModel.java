@@ -1,13 +1,14 @@
 package dev.refundfence.model;
 
-import dev.refundfence.model.Pair.Stage;
+import dev.refundfence.model.PairModel.Pair.Stage;
+import java.util.Locale;
 
-/** What two refunds of one payment can do to each other: overdraw it, and take each other's refund for their own. */
-final class PairModel implements Model<Pair> {
+/** Models how two refunds of one payment can interfere: by exceeding its amount, or by booking each other's provider refund. */
+final class PairModel implements Model<PairModel.Pair> {
     private final Setting setting;
     private final int captured;
 
-    /** {@code captured}: how many refunds of this amount the payment has room for. */
+    /** Creates the model for a payment that covers {@code captured} refunds of this amount. */
     PairModel(Setting setting, int captured) {
         this.setting = setting;
         this.captured = captured;
@@ -55,7 +56,9 @@ final class PairModel implements Model<Pair> {
                 next.taken++;
             });
         } else {
-            choices.step(() -> refund(j) + " reads that the payment has room", next -> next.stage[j] = Stage.SAW_ROOM);
+            choices.step(
+                    () -> refund(j) + " reads that the payment's balance is sufficient",
+                    next -> next.stage[j] = Stage.SAW_ROOM);
         }
     }
 
@@ -82,7 +85,7 @@ final class PairModel implements Model<Pair> {
                 });
         choices.fault(
                 Fault.LOST_REQUEST,
-                () -> refund(j) + " is sent, and the order is lost",
+                () -> refund(j) + " is sent, and the request is lost",
                 next -> next.stage[j] = Stage.OPEN);
     }
 
@@ -91,7 +94,7 @@ final class PairModel implements Model<Pair> {
         boolean couldBeOthers = mayOwnMore(pair, 1 - j) && setting.keeps(Guard.EQUAL_AMOUNTS_ARE_AMBIGUOUS);
         String listing = " lists the payment's refunds and ";
         if (shown == 0 && pair.refundsMade() > 0) {
-            // Without the guard the unique key refuses each try to complete, and nothing changes.
+            // Without the guard, the unique key rejects every try to complete, so there is no step.
             if (setting.keeps(Guard.OWNED_ID_IS_AMBIGUOUS)) {
                 choices.step(
                         () -> refund(j) + listing + "finds one that the other has booked: review",
@@ -112,12 +115,12 @@ final class PairModel implements Model<Pair> {
         }
     }
 
-    /** Whether its send may have been carried out and no receipt is booked: with a person it is so as well. */
+    /** Whether its send may have been executed without being booked. That includes a refund in review. */
     private boolean mayOwnMore(Pair pair, int j) {
         return pair.is(j, Stage.OPEN) || (pair.is(j, Stage.REVIEW) && setting.keeps(Guard.REVIEW_COUNTS_AS_OPEN));
     }
 
-    /** The listing's first refund that no other job owns, by the unique key on the provider's refund id. */
+    /** The first listed refund that the other has not booked, as the unique key on the provider's refund id enforces; 0 if none. */
     private int firstNotOwnedByOther(Pair pair, int j) {
         for (int id = 1; id <= pair.refundsMade(); id++) {
             if (pair.booked[1 - j] != id || !setting.keeps(Guard.REFUND_ID_IS_UNIQUE)) {
@@ -127,16 +130,16 @@ final class PairModel implements Model<Pair> {
         return 0;
     }
 
-    /** An event that names only the payment: matched where exactly one refund of it has an open send. */
+    /** A webhook that names only the payment is matched if exactly one of the refunds has an open send. */
     private void event(Pair pair, int j, Choices<Pair> choices) {
         boolean onlyOne = pair.is(j, Stage.OPEN) && !mayOwnMore(pair, 1 - j);
         if (onlyOne && pair.refundsMade() > 0 && !setting.keeps(Guard.PAYMENT_MATCH_IS_A_HINT)) {
-            int told = pair.refundsMade();
+            int reported = pair.refundsMade();
             choices.fault(
                     Fault.WEBHOOK,
-                    () -> "an event about the payment (provider refund " + told + " succeeded) is matched to "
-                            + refund(j) + " and taken for proof",
-                    next -> book(next, j, told));
+                    () -> "a webhook about the payment (provider refund " + reported + " succeeded) is matched to "
+                            + refund(j) + " and treated as proof",
+                    next -> book(next, j, reported));
         }
     }
 
@@ -146,16 +149,16 @@ final class PairModel implements Model<Pair> {
     }
 
     @Override
-    public Breach judge(Pair pair) {
+    public Violation check(Pair pair) {
         if (pair.taken > captured || pair.refundsMade() > captured) {
-            return Breach.OVER_CAPTURED;
+            return Violation.OVER_CAPTURED;
         }
         for (int j = 0; j < 2; j++) {
             if (pair.stage[j] == Stage.SUCCEEDED && pair.booked[j] != pair.made[j]) {
-                return Breach.BOOKED_WRONG;
+                return Violation.BOOKED_WRONG;
             }
         }
-        return Breach.NONE;
+        return Violation.NONE;
     }
 
     @Override
@@ -170,5 +173,53 @@ final class PairModel implements Model<Pair> {
 
     private static String refund(int j) {
         return j == 0 ? "refund X" : "refund Y";
+    }
+
+    /** State of two equal refunds of one payment, at a provider that stores no reference of ours and lists refunds by payment. */
+    static final class Pair {
+
+        /** The progress of one refund. */
+        enum Stage {
+            NEW,
+            /** Has read the balance but not yet reserved. Occurs only without {@link Guard#RESERVED_IN_ONE_STATEMENT}. */
+            SAW_ROOM,
+            READY,
+            /** Its send has begun, and no reply came. */
+            OPEN,
+            SUCCEEDED,
+            REFUSED,
+            REVIEW;
+
+            String word() {
+                return name().toLowerCase(Locale.ROOT);
+            }
+        }
+
+        private static final Stage[] STAGES = Stage.values();
+
+        final Stage[] stage = {Stage.NEW, Stage.NEW};
+        /** The provider refund id that each has booked; 0 means none. */
+        final int[] booked = {0, 0};
+        /** The id of the refund that the provider really made for each; 0 means none. */
+        final int[] made = {0, 0};
+        /** The reserved plus refunded amount in the payment's row, in refunds. */
+        int taken;
+
+        void code(Codec codec) {
+            for (int j = 0; j < 2; j++) {
+                stage[j] = codec.constant(stage[j], STAGES);
+                booked[j] = codec.bits(booked[j], 2);
+                made[j] = codec.bits(made[j], 2);
+            }
+            taken = codec.bits(taken, 2);
+        }
+
+        int refundsMade() {
+            return (made[0] > 0 ? 1 : 0) + (made[1] > 0 ? 1 : 0);
+        }
+
+        boolean is(int j, Stage wanted) {
+            return stage[j] == wanted;
+        }
     }
 }

@@ -6,37 +6,36 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Whether a refund comes to its end or to a person once faults stop (I9), in its simple form: from a state, some steps without a
- * fault lead to rest.
+ * Checks progress (I9) in a simple form: from a given state, some sequence of steps without faults closes the refund or moves it to review.
  *
  * @param <W> the model's state
  */
 final class Progress<W> {
-    private static final int FAR = 200_000;
+    private static final int MAX_STATES = 200_000;
 
     private final Model<W> model;
     private final Codec codec = new Codec();
-    private final W here;
-    private final W there;
-    /** States from which rest can be reached, so that no way is walked twice. */
-    private final StateTable good = new StateTable();
+    private final W current;
+    private final W next;
+    /** States already known to reach rest, cached so that no path is searched twice. */
+    private final StateTable reachesRest = new StateTable();
 
-    /** {@code model}: should allow some more claims than the search whose states are asked about. */
+    /** Creates a checker. {@code model} should allow more claims than the search whose states are checked. */
     Progress(Model<W> model) {
         this.model = model;
-        this.here = model.initial();
-        this.there = model.initial();
+        this.current = model.initial();
+        this.next = model.initial();
     }
 
-    /** For the states of a search with this setting: three claims may have been used up before faults stop, so some more are given. */
+    /** A checker for a search with this setting. It allows extra claims, because faults may have used up the usual ones. */
     static Progress<World> of(Setting setting) {
         return new Progress<>(new RefundModel(setting.withClaims(World.ATTEMPTS)));
     }
 
-    /** The first of the searched states, each {@code stride}-th, from which no rest can be reached; -1 if there is none. */
+    /** Checks every {@code stride}-th state and returns the first that cannot reach rest; -1 if there is none. */
     int firstStuck(StateTable searched, int stride) {
         for (int number = 0; number < searched.size(); number += stride) {
-            model.read(there, codec, searched.words(), searched.offset(number));
+            model.read(next, codec, searched.words(), searched.offset(number));
             if (!canRest()) {
                 return number;
             }
@@ -45,63 +44,63 @@ final class Progress<W> {
     }
 
     private boolean canRest() {
-        Walk walk = new Walk();
-        walk.meet(-1);
-        while (!walk.open.isEmpty() && walk.met.size() < FAR) {
-            if (walk.arrives(walk.open.pop())) {
+        DepthFirstSearch search = new DepthFirstSearch();
+        search.visit(-1);
+        while (!search.open.isEmpty() && search.visited.size() < MAX_STATES) {
+            if (search.expand(search.open.pop())) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Deepest first: a way to rest is short wherever there is one. */
-    private final class Walk implements Choices<W> {
-        private final StateTable met = new StateTable();
+    /** Searches depth first, because a path to rest is short if one exists. */
+    private final class DepthFirstSearch implements Choices<W> {
+        private final StateTable visited = new StateTable();
         private final Deque<Integer> open = new ArrayDeque<>();
         private int parent;
 
-        /** Notes the state that was just reached. */
-        void meet(int from) {
-            model.write(there, codec);
-            if (met.add(codec.words(), from)) {
-                open.push(met.size() - 1);
+        /** Records the state that was just reached. */
+        void visit(int from) {
+            model.write(next, codec);
+            if (visited.add(codec.words(), from)) {
+                open.push(visited.size() - 1);
             }
         }
 
-        boolean arrives(int number) {
-            model.read(here, codec, met.words(), met.offset(number));
-            model.write(here, codec);
-            if (model.isAtRest(here) || good.contains(codec.words())) {
+        boolean expand(int number) {
+            model.read(current, codec, visited.words(), visited.offset(number));
+            model.write(current, codec);
+            if (model.isAtRest(current) || reachesRest.contains(codec.words())) {
                 remember(number);
                 return true;
             }
             parent = number;
-            model.offer(here, this);
+            model.offer(current, this);
             return false;
         }
 
         private void remember(int number) {
-            for (int at = number; at >= 0; at = met.parent(at)) {
-                model.read(here, codec, met.words(), met.offset(at));
-                model.write(here, codec);
-                good.add(codec.words(), -1);
+            for (int at = number; at >= 0; at = visited.parent(at)) {
+                model.read(current, codec, visited.words(), visited.offset(at));
+                model.write(current, codec);
+                reachesRest.add(codec.words(), -1);
             }
         }
 
         @Override
-        public void step(Supplier<String> words, Consumer<W> effect) {
-            model.read(there, codec, met.words(), met.offset(parent));
-            effect.accept(there);
-            meet(parent);
+        public void step(Supplier<String> description, Consumer<W> effect) {
+            model.read(next, codec, visited.words(), visited.offset(parent));
+            effect.accept(next);
+            visit(parent);
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> words, Consumer<W> effect) {}
+        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {}
 
         @Override
         public String name(int worker) {
-            throw new IllegalStateException("progress takes steps and tells none; worker " + worker);
+            throw new IllegalStateException("a progress check describes no steps; worker " + worker);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.model;
 
-/** The provider's own books for our one operation key, and what is on the wire to it. */
+/** The provider's records for our one refund, and the requests in flight to it. */
 final class Provider {
 
     /** The refund under our key. */
@@ -10,11 +10,11 @@ final class Provider {
         DONE,
         /** Was accepted and ended without moving money. */
         FAILED,
-        /** Moved the money, which came back. */
+        /** The money moved and was returned. */
         RETURNED
     }
 
-    /** What the provider makes of a request that its key memory does not answer. */
+    /** What the provider does with a request for which it has no stored reply. */
     enum Verdict {
         EXECUTE,
         ACCEPT,
@@ -26,20 +26,20 @@ final class Provider {
     Refund refund = Refund.NONE;
     /** Executed under a second id after the first had failed. */
     boolean anew;
-    /** How often the money is out: moved and not come back. */
+    /** How many times the money was paid out and not returned. */
     int moved;
-    /** Which key it remembers: 0 none, else the key's number (1, unless keys change with the attempt). */
+    /** The key that it remembers; 0 means none. Always 1, unless keys change with the attempt. */
     int key;
 
     boolean refused;
     boolean hidden;
-    /** Keys of delayed requests; 0 is an empty place. */
+    /** Keys of delayed requests; 0 means none. */
     int firstOnWire;
 
     int secondOnWire;
 
     void code(Codec codec) {
-        refund = codec.word(refund, REFUNDS);
+        refund = codec.constant(refund, REFUNDS);
         anew = codec.flag(anew);
         moved = codec.bits(moved, 2);
         key = codec.bits(key, 3);
@@ -66,7 +66,7 @@ final class Provider {
         return firstOnWire == 0;
     }
 
-    /** Two delayed requests are as many as three claims can leave behind; a third place would only repeat the second. */
+    /** Three claims can leave at most two delayed requests; a third slot would add no new case. */
     boolean wireIsFull() {
         return secondOnWire != 0;
     }
@@ -88,8 +88,8 @@ final class Provider {
         return arriving;
     }
 
-    /** Whether a request with this key is judged, or answered from memory. */
-    boolean judges(int requestKey, Contract contract) {
+    /** Whether a request with this key is evaluated rather than given the stored reply. */
+    boolean evaluates(int requestKey, Contract contract) {
         return key != requestKey || refundMayBeExecutedAgain(contract);
     }
 
@@ -98,7 +98,7 @@ final class Provider {
     }
 
     CallOutcome receives(int requestKey, Contract contract, Verdict verdict) {
-        if (!judges(requestKey, contract)) {
+        if (!evaluates(requestKey, contract)) {
             return refused ? CallOutcome.DECLINED : replayed();
         }
         if (verdict == Verdict.REFUSE) {
@@ -124,7 +124,7 @@ final class Provider {
                 anew = true;
                 moved++;
             }
-            // A second refund beside the first: both will have moved the money.
+            // A second refund in addition to the first: both move money.
             case PENDING, DONE -> {
                 refund = Refund.DONE;
                 moved = 2;
@@ -133,7 +133,7 @@ final class Provider {
         return refund == Refund.PENDING ? CallOutcome.PENDING : done();
     }
 
-    /** A replay gives the stored answer: it does not know that the money has come back since. */
+    /** A replay gives the stored reply, even if the refund was returned since. */
     private CallOutcome replayed() {
         return switch (refund) {
             case PENDING -> CallOutcome.PENDING;

@@ -3,23 +3,23 @@ package dev.refundfence.model;
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.refund.RefundState;
 
-/** One refund and everybody who may touch it. */
+/** Models one refund and every actor that can change it. */
 final class RefundModel implements Model<World> {
     private final ClaimSteps claims;
     private final CallSteps calls;
     private final WriteSteps writes;
-    private final CopySteps copies;
-    private final OutsideSteps outside;
-    private final PeopleSteps people;
+    private final CrashSteps copies;
+    private final EnvironmentSteps environment;
+    private final ManualSteps manual;
     private final SweepSteps sweep;
 
     RefundModel(Setting setting) {
         claims = new ClaimSteps(setting);
         calls = new CallSteps(setting);
         writes = new WriteSteps(setting);
-        copies = new CopySteps(setting);
-        outside = new OutsideSteps(setting);
-        people = new PeopleSteps(setting);
+        copies = new CrashSteps(setting);
+        environment = new EnvironmentSteps(setting);
+        manual = new ManualSteps(setting);
         sweep = new SweepSteps(setting);
     }
 
@@ -45,11 +45,11 @@ final class RefundModel implements Model<World> {
         }
     }
 
-    /** What one worker may do, or whoever is none. */
+    /** Offers the steps of one worker or, for {@link World#OUTSIDE}, of all other actors. */
     void offer(World world, int session, Choices<World> choices) {
         if (session == World.OUTSIDE) {
-            outside.offer(world, choices);
-            people.offer(world, choices);
+            environment.offer(world, choices);
+            manual.offer(world, choices);
             sweep.offer(world, choices);
         } else if (world.run.takesSteps()) {
             writes.offer(world, session, choices);
@@ -60,20 +60,21 @@ final class RefundModel implements Model<World> {
     }
 
     @Override
-    public Breach judge(World world) {
-        Breach seen = look(world);
-        boolean graver = seen != Breach.NONE && (world.breach == Breach.NONE || seen.compareTo(world.breach) < 0);
-        return graver ? seen : world.breach;
+    public Violation check(World world) {
+        Violation seen = violationIn(world);
+        boolean moreSevere =
+                seen != Violation.NONE && (world.violation == Violation.NONE || seen.compareTo(world.violation) < 0);
+        return moreSevere ? seen : world.violation;
     }
 
-    /** What the state itself shows. */
-    private static Breach look(World world) {
+    /** The violation that the state itself shows, as opposed to one that a step recorded. */
+    private static Violation violationIn(World world) {
         Job job = world.job;
         if (world.provider.moved > 1) {
-            return Breach.MONEY_TWICE;
+            return Violation.MONEY_TWICE;
         }
         if (job.refunded() < 0 || job.refunded() + job.reserved > 1) {
-            return Breach.OVER_CAPTURED;
+            return Violation.OVER_CAPTURED;
         }
         return switch (job.state) {
             case READY, RUNNING, MANUAL_REVIEW -> open(world);
@@ -82,32 +83,32 @@ final class RefundModel implements Model<World> {
         };
     }
 
-    /** As long as a begun send may have been carried out, its amount is nobody else's. */
-    private static Breach open(World world) {
-        return world.openSends() > 0 && world.job.reserved == 0 ? Breach.UNRESERVED : Breach.NONE;
+    /** The amount must stay reserved while a send may have been executed. */
+    private static Violation open(World world) {
+        return world.openSends() > 0 && world.job.reserved == 0 ? Violation.UNRESERVED : Violation.NONE;
     }
 
-    /** The books and the provider agree, or it is evidence still unread that tells of the difference. */
-    private static Breach succeeded(World world) {
+    /** The books must agree with the provider, except for a return whose evidence is unread or has raised an alert. */
+    private static Violation succeeded(World world) {
         boolean moved = world.provider.refund == Refund.DONE || world.provider.refund == Refund.RETURNED;
         if (!moved || world.job.businessRows != 1 || world.job.refunded() != 1) {
-            return Breach.BOOKED_WRONG;
+            return Violation.BOOKED_WRONG;
         }
         return Evidence.read(world).failed() && !world.job.bookedAnew && !world.job.alerted
-                ? Breach.CONTRADICTED
-                : Breach.NONE;
+                ? Violation.CONTRADICTED
+                : Violation.NONE;
     }
 
-    /** Unless a person was shown the contrary, or the alert about it is open. */
-    private static Breach closedAsNotMoved(World world) {
-        boolean told = world.operator.releasedMisled || world.job.alerted;
-        if (world.provider.moved > 0 && !told) {
-            return Breach.CLOSED_WRONG;
+    /** No money may have moved, unless the provider hid it from an operator or an alert is open. */
+    private static Violation closedAsNotMoved(World world) {
+        boolean excused = world.operator.releasedMisled || world.job.alerted;
+        if (world.provider.moved > 0 && !excused) {
+            return Violation.CLOSED_WRONG;
         }
         Evidence read = Evidence.read(world);
         boolean contradicted = read.succeededAnew()
                 || (read.succeeded() && !Evidence.stored(world).failed());
-        return contradicted && !world.job.alerted ? Breach.CONTRADICTED : Breach.NONE;
+        return contradicted && !world.job.alerted ? Violation.CONTRADICTED : Violation.NONE;
     }
 
     @Override

@@ -5,45 +5,44 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One random story of one refund, told beforehand: what is asked of the database, and what it must answer. The same seed tells the same
- * story.
+ * A random sequence of database operations on one refund, with the results that the model expects. The same seed gives the same script.
  *
- * @param conditions contract and faults, for people
+ * @param conditions the contract and faults, for failure messages
  */
 public record Script(long seed, Contract contract, String conditions, List<Line> lines) {
 
-    /** A story as {@code RefundModel} tells it, with late and foreign fences in between. */
+    /** A sequential run of {@code RefundModel}, mixed with operations under late and invalid fences. */
     public static Script of(long seed) {
-        return new Walk(seed).story();
+        return new RandomWalk(seed).sequential();
     }
 
-    /** A short story that ends with two or three operations at the same time. */
+    /** A short run that ends with two or three concurrent operations. */
     public static Script concurrent(long seed) {
-        return new Walk(seed).meeting();
+        return new RandomWalk(seed).concurrent();
     }
 
     /**
      * One step.
      *
-     * @param description for people
-     * @param requests operations that run at the same time; none if the step is not about the database
-     * @param allowed what may come of them: one outcome for each order in which they may follow one another
+     * @param description for failure messages
+     * @param requests operations that run concurrently; empty if the step does not touch the database
+     * @param allowed the permitted outcomes, one for each serial order of the requests
      */
     public record Line(String description, List<Request> requests, Set<Outcome> allowed) {
 
-        /** Whether it only lets time go by. */
+        /** Whether the step only lets time pass. */
         public boolean isTime() {
             return requests.size() == 1 && requests.getFirst().operation() instanceof Operation.Pass;
         }
     }
 
-    /** {@code session}: 0 and 1 are workers, 2 is whoever is none. */
+    /** An operation and its session: 0 and 1 are the workers, 2 is any other actor. */
     public record Request(int session, Operation operation) {}
 
-    /** The answers, in the order of the asks, and what stands in the rows after them. */
+    /** The results, in the order of the requests, and the rows afterwards. */
     public record Outcome(List<String> results, Snapshot snapshot) {}
 
-    /** How many transactions it asks for. */
+    /** The number of transactions in the script. */
     public long operations() {
         return lines.stream()
                 .filter(line -> !line.isTime())
@@ -51,7 +50,7 @@ public record Script(long seed, Contract contract, String conditions, List<Line>
                 .sum();
     }
 
-    /** The first {@code count} lines, for people. */
+    /** The first {@code count} lines, for failure messages. */
     public String describe(int count) {
         return lines.stream().limit(count).map(Line::description).collect(Collectors.joining("\n  ", "  ", "\n"));
     }

@@ -9,41 +9,40 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Breadth first: all states that can be reached in one step, then in two, and so on. So the first bad state that it meets has the
- * shortest story. Not safe for use by several threads.
+ * A breadth-first search, so the first violation found has the shortest counterexample. Not thread-safe.
  *
  * @param <W> the model's state
  */
 final class Search<W> {
     private final Model<W> model;
     private final Set<Fault> faults;
-    private final Set<Breach> wanted;
+    private final Set<Violation> wanted;
     private final int bound;
     private final StateTable table = new StateTable();
     private final Codec codec = new Codec();
-    private final W here;
-    private final W there;
+    private final W current;
+    private final W next;
     private int bad = -1;
-    private Breach breach = Breach.NONE;
+    private Violation violation = Violation.NONE;
 
     /**
-     * A search that has not begun.
+     * Prepares a search.
      *
-     * @param wanted the breaches that end it; others are passed by
-     * @param bound how many states it may meet
+     * @param wanted the violations that end the search; others are ignored
+     * @param bound the maximum number of states to visit
      */
-    Search(Model<W> model, Set<Fault> faults, Set<Breach> wanted, int bound) {
+    Search(Model<W> model, Set<Fault> faults, Set<Violation> wanted, int bound) {
         this.model = model;
         this.faults = faults;
         this.wanted = wanted;
         this.bound = bound;
-        this.here = model.initial();
-        this.there = model.initial();
+        this.current = model.initial();
+        this.next = model.initial();
     }
 
-    Found run() {
+    SearchResult run() {
         long started = System.nanoTime();
-        meet(there, -1);
+        visit(next, -1);
         int depth = 0;
         int layerEnd = table.size();
         int number = 0;
@@ -56,28 +55,28 @@ final class Search<W> {
             expansion.of(number++);
         }
         Duration time = Duration.ofNanos(System.nanoTime() - started);
-        List<String> story = bad < 0 ? List.of() : story(bad);
+        List<String> steps = bad < 0 ? List.of() : steps(bad);
         boolean exhausted = bad < 0 && number == table.size();
-        return new Found(table.size(), bad < 0 ? depth : story.size(), time, exhausted, breach, story);
+        return new SearchResult(table.size(), bad < 0 ? depth : steps.size(), time, exhausted, violation, steps);
     }
 
     StateTable table() {
         return table;
     }
 
-    /** The way on which a state was first met, in words. */
-    List<String> story(int number) {
-        return new Story().tell(number);
+    /** Describes the steps by which a state was first reached. */
+    List<String> steps(int number) {
+        return new PathReplay().describe(number);
     }
 
-    /** A bad state is the end of its story: nothing is explored beyond it. */
-    private void meet(W state, int parent) {
+    /** Records a state. The first wanted violation ends the search. */
+    private void visit(W state, int parent) {
         model.write(state, codec);
         if (table.add(codec.words(), parent)) {
-            Breach found = model.judge(state);
-            if (found != Breach.NONE && wanted.contains(found) && bad < 0) {
+            Violation found = model.check(state);
+            if (found != Violation.NONE && wanted.contains(found) && bad < 0) {
                 bad = table.size() - 1;
-                breach = found;
+                violation = found;
             }
         }
     }
@@ -88,61 +87,61 @@ final class Search<W> {
 
         void of(int number) {
             parent = number;
-            model.read(here, codec, table.words(), table.offset(number));
-            model.offer(here, this);
+            model.read(current, codec, table.words(), table.offset(number));
+            model.offer(current, this);
         }
 
         @Override
-        public void step(Supplier<String> words, Consumer<W> effect) {
+        public void step(Supplier<String> description, Consumer<W> effect) {
             if (bad >= 0) {
                 return;
             }
-            model.read(there, codec, table.words(), table.offset(parent));
-            effect.accept(there);
-            meet(there, parent);
+            model.read(next, codec, table.words(), table.offset(parent));
+            effect.accept(next);
+            visit(next, parent);
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> words, Consumer<W> effect) {
+        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {
             if (faults.contains(fault)) {
-                step(words, effect);
+                step(description, effect);
             }
         }
 
         @Override
         public String name(int worker) {
-            throw new IllegalStateException("a search takes steps and tells none; worker " + worker);
+            throw new IllegalStateException("an expansion describes no steps; worker " + worker);
         }
     }
 
-    /** Walks one way again, and puts it into words. */
-    private final class Story implements Choices<W> {
+    /** Replays one path to collect the descriptions of its steps. */
+    private final class PathReplay implements Choices<W> {
         private final List<String> lines = new ArrayList<>();
         private final String[] names = {"worker A", "worker B"};
         private int parent;
         private int child;
-        private boolean told;
+        private boolean matched;
         private boolean swapped;
 
-        List<String> tell(int number) {
-            List<Integer> way = new ArrayList<>();
+        List<String> describe(int number) {
+            List<Integer> path = new ArrayList<>();
             for (int at = number; at >= 0; at = table.parent(at)) {
-                way.add(at);
+                path.add(at);
             }
-            Collections.reverse(way);
-            for (int at = 1; at < way.size(); at++) {
-                parent = way.get(at - 1);
-                child = way.get(at);
-                told = false;
-                model.read(here, codec, table.words(), table.offset(parent));
-                model.offer(here, this);
-                follow();
+            Collections.reverse(path);
+            for (int at = 1; at < path.size(); at++) {
+                parent = path.get(at - 1);
+                child = path.get(at);
+                matched = false;
+                model.read(current, codec, table.words(), table.offset(parent));
+                model.offer(current, this);
+                swapNames();
             }
             return List.copyOf(lines);
         }
 
-        /** States are kept with their workers in order; the names follow the workers. */
-        private void follow() {
+        /** Packing may swap the two workers, so their names are swapped with them. */
+        private void swapNames() {
             if (swapped) {
                 String first = names[0];
                 names[0] = names[1];
@@ -151,23 +150,23 @@ final class Search<W> {
         }
 
         @Override
-        public void step(Supplier<String> words, Consumer<W> effect) {
-            if (told) {
+        public void step(Supplier<String> description, Consumer<W> effect) {
+            if (matched) {
                 return;
             }
-            model.read(there, codec, table.words(), table.offset(parent));
-            effect.accept(there);
-            swapped = model.write(there, codec);
+            model.read(next, codec, table.words(), table.offset(parent));
+            effect.accept(next);
+            swapped = model.write(next, codec);
             if (table.isAt(child, codec.words())) {
-                told = true;
-                lines.add(words.get());
+                matched = true;
+                lines.add(description.get());
             }
         }
 
         @Override
-        public void fault(Fault fault, Supplier<String> words, Consumer<W> effect) {
+        public void fault(Fault fault, Supplier<String> description, Consumer<W> effect) {
             if (faults.contains(fault)) {
-                step(words, effect);
+                step(description, effect);
             }
         }
 

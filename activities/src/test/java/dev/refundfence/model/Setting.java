@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What one search is about.
+ * The parameters of one search.
  *
- * @param contract what the provider promises
- * @param faults what may go wrong
- * @param removed the guards that the protocol is searched without
- * @param claims how many claims may be given
+ * @param contract what the provider guarantees
+ * @param faults the enabled faults
+ * @param removed the guards that are switched off
+ * @param claims the maximum number of claims
  */
 record Setting(Contract contract, EnumSet<Fault> faults, EnumSet<Guard> removed, int claims) {
 
@@ -28,7 +28,7 @@ record Setting(Contract contract, EnumSet<Fault> faults, EnumSet<Guard> removed,
         return new Setting(contract, faults, fewer, claims);
     }
 
-    /** Hints of both kinds in one story multiply the states by four: only a search with more claims than usual mixes them. */
+    /** Allowing both kinds of hint quadruples the states, so only searches with more claims than usual do it. */
     boolean manyHints() {
         return claims > USUAL_CLAIMS;
     }
@@ -45,12 +45,12 @@ record Setting(Contract contract, EnumSet<Fault> faults, EnumSet<Guard> removed,
         return faults.contains(fault);
     }
 
-    /** The number of the key that a worker's order carries: always the same, unless keys are made from the attempt. */
+    /** The provider key of a worker's request: constant, unless {@link Guard#KEY_CONSTANT} is removed. */
     int keyOf(Worker worker) {
         return keeps(Guard.KEY_CONSTANT) ? 1 : worker.attempt;
     }
 
-    String words() {
+    String description() {
         return contract + " " + faults.stream().map(Enum::name).collect(Collectors.joining("+"));
     }
 }

@@ -5,26 +5,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a refund stands in the database, as far as the model knows it.
+ * A refund's rows in the database, reduced to what the model covers.
  *
  * @param refund its own row
- * @param books what the payment and the business rows say
- * @param unread a bit for each piece of evidence that nobody has judged
- * @param claims all claims that were ever given, oldest first
+ * @param books the payment's balance and the business rows
+ * @param unread one bit for each unread observation
+ * @param claims all claims ever granted, oldest first
  */
 public record Snapshot(Refund refund, Books books, int unread, List<Claim> claims) {
 
-    /** {@code claim}: which claim holds it, 0 if none; {@code sent}: whether a send was ever begun. */
+    /** The refund's row. {@code claim}: the holding claim, 0 if none; {@code sent}: whether a send has ever begun. */
     public record Refund(
             RefundState state, ClaimKind next, int attempt, int claim, boolean sent, Due due, boolean notBefore) {}
 
-    /** In amounts of this refund. {@code rows}: business rows. */
+    /** Amounts in multiples of this refund. {@code rows}: the number of business rows. */
     public record Books(int reserved, int refunded, int rows) {}
 
     /**
      * One attempt.
      *
-     * @param heard {@link CallOutcome#NONE} for a silence too: it says nothing
+     * @param heard the call result; {@link CallOutcome#NONE} also if it is unknown
      * @param ended as in {@code ended_as}; empty while it holds the refund
      */
     public record Claim(int claim, ClaimKind kind, boolean called, CallOutcome heard, String ended) {}
@@ -33,8 +33,8 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
         Job job = world.job;
         List<Claim> claims = new ArrayList<>();
         for (int attempt = 1; attempt <= job.attempt; attempt++) {
-            Row row = world.rows[attempt];
-            claims.add(new Claim(row.claimId, row.kind, row.called, heard(row.heard), row.endedAs));
+            AttemptRow row = world.rows[attempt];
+            claims.add(new Claim(row.claimId, row.kind, row.called, asStored(row.result), row.endedAs));
         }
         return new Snapshot(
                 new Refund(job.state, job.next, job.attempt, job.claimId, world.everSent(), job.due, job.notBefore),
@@ -43,8 +43,8 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
                 List.copyOf(claims));
     }
 
-    /** A second success reads like the first: only the provider knows. */
-    private static CallOutcome heard(CallOutcome answer) {
-        return answer == CallOutcome.SUCCEEDED_ANEW ? CallOutcome.SUCCEEDED : answer;
+    /** The attempt's row does not distinguish a second success from the first. */
+    private static CallOutcome asStored(CallOutcome outcome) {
+        return outcome == CallOutcome.SUCCEEDED_ANEW ? CallOutcome.SUCCEEDED : outcome;
     }
 }

@@ -2,12 +2,11 @@ package dev.refundfence.model;
 
 import java.util.Arrays;
 
-/** The packed states that a search has met, numbered in the order of their discovery, each with the state that it came from. */
+/** The packed states that a search has visited, numbered in order of discovery, each with its predecessor. */
 final class StateTable {
     private static final int EMPTY = -1;
 
-    // All states in one array, and open addressing over their numbers: millions of small objects would need ten times
-    // the room.
+    // One array with open addressing: millions of small objects would need ten times the memory.
     private long[] states = new long[Codec.WORDS << 6];
     private int[] parents = new int[1 << 6];
     private int[] slots = new int[1 << 7];
@@ -33,13 +32,13 @@ final class StateTable {
         return parents[number];
     }
 
-    /** Takes in a state. Answers false if it is known. */
+    /** Adds a state. Returns false if it is already present. */
     boolean add(long[] state, int parent) {
         int slot = slotOf(state);
         if (slots[slot] != EMPTY) {
             return false;
         }
-        makeRoom();
+        grow();
         System.arraycopy(state, 0, states, offset(size), Codec.WORDS);
         parents[size] = parent;
         slots[slotOf(state)] = size++;
@@ -73,7 +72,7 @@ final class StateTable {
         return (int) hash;
     }
 
-    private void makeRoom() {
+    private void grow() {
         if (size == parents.length) {
             states = Arrays.copyOf(states, states.length * 2);
             parents = Arrays.copyOf(parents, parents.length * 2);

@@ -1,16 +1,16 @@
 package dev.refundfence.model;
 
-/** How a refund's run stops working, and what brings it back. */
+/** Steps in which a refund's workflow run stops working, and in which the sweep recovers it. */
 record SweepSteps(Setting setting) {
     /** The refund's workflow run. */
     enum Run {
         AWAKE,
         /** Gone, or waiting for a wake-up that was lost: it makes no claim. */
         ASLEEP,
-        /** Its workflow task stays open: it takes no step and hears no signal. */
+        /** Its workflow task stays open: it takes no step and receives no signal. */
         STUCK,
-        /** The same, and the sweep has called it since the lease ended. */
-        CALLED_IN_VAIN;
+        /** Stuck, and the sweep has signalled it since the lease ended. */
+        STUCK_AFTER_SIGNAL;
 
         static final Run[] ALL = values();
 
@@ -36,11 +36,11 @@ record SweepSteps(Setting setting) {
                     choices.step(() -> "the sweep wakes the run, or starts one", next -> next.run = Run.AWAKE);
                 }
             }
-            case STUCK, CALLED_IN_VAIN -> stuck(world, choices);
+            case STUCK, STUCK_AFTER_SIGNAL -> stuck(world, choices);
         }
     }
 
-    /** The sweep sees a stuck worker only by its lease. The worker may go on afterwards, however late. */
+    /** The sweep detects a stuck worker only by its lease. The worker may still continue at any later time. */
     private void stuck(World world, Choices<World> choices) {
         if (world.job.claimId == 0) {
             if (setting.keeps(Guard.STEPS_HAVE_A_TIME_LIMIT)) {
@@ -48,13 +48,13 @@ record SweepSteps(Setting setting) {
             }
         } else if (finds(world) && world.run == Run.STUCK) {
             choices.step(
-                    () -> "the sweep calls the run, which does not hear it", next -> next.run = Run.CALLED_IN_VAIN);
+                    () -> "the sweep signals the run, which does not react", next -> next.run = Run.STUCK_AFTER_SIGNAL);
         } else if (finds(world) && setting.keeps(Guard.STUCK_RUN_IS_REPLACED)) {
             choices.step(() -> "the sweep terminates the run and starts another", next -> next.run = Run.AWAKE);
         }
     }
 
-    /** The queries of {@code Sweeps}: a closed refund is found through its unread evidence. */
+    /** Mirrors the queries of {@code OverdueRefunds}. A closed refund is found through its unread evidence. */
     private boolean finds(World world) {
         boolean selected = world.job.state.isClosed()
                 ? world.unread != 0 && setting.keeps(Guard.UNREAD_IS_SWEPT)

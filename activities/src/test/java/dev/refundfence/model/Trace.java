@@ -2,11 +2,11 @@ package dev.refundfence.model;
 
 import java.util.function.Supplier;
 
-/** Hears of each operation on the database that a step of the model stands for, and what the model answers to it. */
+/** Receives each database operation that a model step performs, with the result that the model expects. */
 interface Trace {
-    /** A search takes millions of steps, and wants to know of none. */
-    Trace NONE = (session, operation, answer) -> {};
+    /** Records nothing. Used by searches, which take millions of steps. */
+    Trace NONE = (session, operation, result) -> {};
 
-    /** {@code session}: the worker's place, or {@link World#OUTSIDE}. */
-    void add(int session, Supplier<Operation> operation, Supplier<String> answer);
+    /** Records an operation. {@code session} is the worker's index, or {@link World#OUTSIDE}. */
+    void add(int session, Supplier<Operation> operation, Supplier<String> result);
 }

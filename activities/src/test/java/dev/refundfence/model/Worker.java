@@ -2,24 +2,24 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 
-/** One executor of the workflow's steps. All that it knows is here and is gone when it crashes. */
+/** One execution of the workflow's steps. Its memory is lost in a crash. */
 final class Worker {
 
-    /** The next thing that it does. */
+    /** Determines the worker's next step. */
     enum Phase {
         IDLE,
-        /** Has a claim id and must ask with it again: its COMMIT was not answered, or its workflow task runs again. */
+        /** Must repeat its claim with the same id: the COMMIT was not acknowledged, or its workflow task runs again. */
         UNCERTAIN,
-        /** Holds a claim and has not asked to begin the call. */
+        /** Holds a claim and has not run begin-call. */
         HOLDING,
         /** Got {@code Begun}; the request has not reached the provider. */
         CALLING,
-        /** Heard the answer and has not stored it. */
-        HEARD,
+        /** Has a call result that is not stored yet. */
+        HAS_RESULT,
         TO_WRITE,
-        /** Has read the evidence and waits for the lock: only without that guard. */
+        /** Has read the evidence and waits for the lock. Occurs only without {@link Guard#LOCK_THEN_READ}. */
         TO_LOCK,
-        /** Wrote the first half of a completion that is not one transaction: only without that guard. */
+        /** Has completed the refund but not booked it. Occurs only without {@link Guard#BOOKS_IN_ONE_TRANSACTION}. */
         TO_BOOK
     }
 
@@ -32,30 +32,30 @@ final class Worker {
     int attempt;
     int claimId;
     ClaimKind kind = ClaimKind.SEND;
-    CallOutcome answer = CallOutcome.NONE;
-    /** What it decided before it had the lock, and on which unread evidence. */
-    WriteDecision resolve = WriteDecision.COMPLETE;
+    CallOutcome outcome = CallOutcome.NONE;
+    /** The decision taken before the lock, and the unread evidence that it was based on. */
+    WriteDecision decision = WriteDecision.COMPLETE;
 
-    int judged;
-    /** More than the slack has passed since begin-call: it sends nothing any more. */
+    int evaluated;
+    /** More than the slack has passed since begin-call, so it will not send. */
     boolean stalled;
 
     void code(Codec codec) {
-        phase = codec.word(phase, PHASES);
+        phase = codec.constant(phase, PHASES);
         if (phase == Phase.IDLE) {
             forget();
             return;
         }
         attempt = codec.bits(attempt, 3);
         claimId = codec.bits(claimId, 3);
-        kind = codec.word(kind, ClaimKind.ALL);
-        answer = codec.word(answer, CallOutcome.ALL);
-        resolve = codec.word(resolve, WriteDecision.ALL);
-        judged = codec.bits(judged, World.ATTEMPTS + Event.ALL.length);
+        kind = codec.constant(kind, ClaimKind.ALL);
+        outcome = codec.constant(outcome, CallOutcome.ALL);
+        decision = codec.constant(decision, WriteDecision.ALL);
+        evaluated = codec.bits(evaluated, World.ATTEMPTS + Event.ALL.length);
         stalled = codec.flag(stalled);
     }
 
-    /** All fields as one number, by which two workers are put into order. */
+    /** All fields packed into one number, used to order the two workers. */
     long rank(Codec codec) {
         codec.startWriting();
         code(codec);
@@ -67,9 +67,9 @@ final class Worker {
         attempt = other.attempt;
         claimId = other.claimId;
         kind = other.kind;
-        answer = other.answer;
-        resolve = other.resolve;
-        judged = other.judged;
+        outcome = other.outcome;
+        decision = other.decision;
+        evaluated = other.evaluated;
         stalled = other.stalled;
     }
 
@@ -89,24 +89,24 @@ final class Worker {
         return new Operation.Holder(attempt, claimId, kind);
     }
 
-    /** Its workflow task runs from the beginning, and makes the same claim id. */
+    /** Restarts its workflow task, which generates the same claim id. */
     void startsAgain() {
         holds(attempt, claimId, kind);
         phase = Phase.UNCERTAIN;
     }
 
-    /** What the provider said must be stored before anything acts on it; a silence has nothing to store. */
-    void hears(CallOutcome heard) {
+    /** Takes a call result, which must be stored before the write. An unknown result needs no storing. */
+    void receives(CallOutcome received) {
         goesToWrite();
-        if (heard != CallOutcome.UNKNOWN) {
-            answer = heard;
-            phase = Phase.HEARD;
+        if (received != CallOutcome.UNKNOWN) {
+            outcome = received;
+            phase = Phase.HAS_RESULT;
         }
     }
 
-    /** The write is told nothing but the fence. */
+    /** The write receives only the fence, so the call result is dropped. */
     void goesToWrite() {
-        answer = CallOutcome.NONE;
+        outcome = CallOutcome.NONE;
         stalled = false;
         phase = Phase.TO_WRITE;
     }

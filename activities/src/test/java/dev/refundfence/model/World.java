@@ -1,21 +1,21 @@
 package dev.refundfence.model;
 
 /**
- * One state of everything: the database, two workers, the provider with its wire, the person. Mutable while a step is taken, a few
- * words of bits while it waits to be explored.
+ * One state of the model: the database, two workers, the provider and the operator. Mutable while a step is taken, packed into a few words
+ * while it waits to be explored.
  */
 final class World {
-    /** Rows that a state has room for: the claims of a search, and some more to see whether a refund comes to its end. */
+    /** The maximum number of attempts: those of a search, plus some for the progress check. */
     static final int ATTEMPTS = 5;
 
-    /** Whoever is no worker. */
+    /** The session of every actor that is not a worker. */
     static final int OUTSIDE = 2;
 
     final Job job = new Job();
-    final Row[] rows = new Row[ATTEMPTS + 1];
-    /** Evidence that waits to be read: a bit for the reply to each attempt, a bit for each event. */
+    final AttemptRow[] rows = new AttemptRow[ATTEMPTS + 1];
+    /** Unread evidence: one bit for each attempt's reply and one for each event. */
     int unread;
-    /** Events that the observations hold. */
+    /** The events that are stored as observations, as bits. */
     int events;
 
     final Worker[] workers = {new Worker(), new Worker()};
@@ -23,19 +23,19 @@ final class World {
     final Operator operator = new Operator();
     int copies;
     SweepSteps.Run run = SweepSteps.Run.AWAKE;
-    /** No failure of the first refund was stored after its success. Only scripts ask, so a packed state does not keep it. */
+    /** Whether no failure of the first refund was stored after its success. Used by scripts only, so it is not packed. */
     boolean successIsNewest;
 
-    Breach breach = Breach.NONE;
+    Violation violation = Violation.NONE;
     Trace trace = Trace.NONE;
 
     World() {
         for (int attempt = 0; attempt <= ATTEMPTS; attempt++) {
-            rows[attempt] = new Row();
+            rows[attempt] = new AttemptRow();
         }
     }
 
-    /** Packs this state. The workers are alike, so the lower one goes first; answers whether they changed places. */
+    /** Packs this state. The workers are interchangeable, so they are sorted first. Returns whether they were swapped. */
     boolean write(Codec codec) {
         boolean swapped = workers[0].rank(codec) > workers[1].rank(codec);
         if (swapped) {
@@ -53,7 +53,7 @@ final class World {
         code(codec);
     }
 
-    /** Another world that is like this one, with nobody who listens. */
+    /** A copy of this state, without the trace. */
     World copy() {
         Codec codec = new Codec();
         codec.startWriting();
@@ -83,32 +83,32 @@ final class World {
         provider.code(codec);
         operator.code(codec);
         copies = codec.bits(copies, 2);
-        run = codec.word(run, SweepSteps.Run.ALL);
-        breach = codec.word(breach, Breach.ALL);
+        run = codec.constant(run, SweepSteps.Run.ALL);
+        violation = codec.constant(violation, Violation.ALL);
     }
 
     int openSends() {
         int open = 0;
-        for (Row row : rows) {
+        for (AttemptRow row : rows) {
             open += row.isOpenSend() ? 1 : 0;
         }
         return open;
     }
 
-    /** Whether the refund was refused and may be sent as if for the first time: at once, and whatever the key's age. */
+    /** Whether the refund was refused temporarily, so that it may be sent again at once, whatever the key's age. */
     boolean isRefusedForNow(Setting setting) {
         int refused = 0;
-        for (Row row : rows) {
-            refused += row.isOpenSend() && row.heard == CallOutcome.DECLINED ? 1 : 0;
+        for (AttemptRow row : rows) {
+            refused += row.isOpenSend() && row.result == CallOutcome.DECLINED ? 1 : 0;
         }
         return refused > 0
                 && (refused == openSends() || !setting.keeps(Guard.EVERY_SEND_WAS_REFUSED))
                 && (!setting.contract().storesRefusals || !setting.keeps(Guard.STORED_REFUSAL_IS_FINAL));
     }
 
-    /** Whether {@code first_sent_at} is set: it stays so whatever the send turns out to have been. */
+    /** Whether {@code first_sent_at} is set. It stays set whatever the send's result was. */
     boolean everSent() {
-        for (Row row : rows) {
+        for (AttemptRow row : rows) {
             if (row.kind == ClaimKind.SEND && row.called) {
                 return true;
             }
@@ -116,9 +116,9 @@ final class World {
         return false;
     }
 
-    /** The truth, whatever a fence says. */
+    /** Whether the worker really is the newest holder, independently of the guards. */
     boolean isNewestHolder(Worker worker) {
-        Row row = rows[worker.attempt];
+        AttemptRow row = rows[worker.attempt];
         return job.attempt == worker.attempt && row.claimId == worker.claimId && !row.ended;
     }
 
@@ -131,7 +131,7 @@ final class World {
     /** Ends the claim that holds the refund, if one does. */
     void endClaim(String endedAs) {
         if (job.claimId != 0) {
-            Row row = rows[job.attempt];
+            AttemptRow row = rows[job.attempt];
             row.ended = true;
             row.endedAs = endedAs;
             row.needsLookUp = false;
@@ -141,24 +141,24 @@ final class World {
         }
     }
 
-    /** The gravest breach is the one that is told. */
-    void breaches(Breach found) {
-        if (breach == Breach.NONE || found.compareTo(breach) < 0) {
-            breach = found;
+    /** Records a violation, keeping the most severe one. */
+    void recordViolation(Violation found) {
+        if (violation == Violation.NONE || found.compareTo(violation) < 0) {
+            violation = found;
         }
     }
 
-    /** An unused number stands for a new random claim id. */
+    /** Returns an unused number, which stands for a new random claim id. */
     int freshClaimId() {
         int id = 1;
-        while (wasGiven(id) || workers[0].claimId == id || workers[1].claimId == id) {
+        while (wasGranted(id) || workers[0].claimId == id || workers[1].claimId == id) {
             id++;
         }
         return id;
     }
 
-    boolean wasGiven(int id) {
-        for (Row row : rows) {
+    boolean wasGranted(int id) {
+        for (AttemptRow row : rows) {
             if (row.claimId == id) {
                 return true;
             }

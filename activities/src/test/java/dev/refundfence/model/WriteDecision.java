@@ -12,17 +12,17 @@ public enum WriteDecision {
     AGREE("the look-up agrees with the books", "refuted"),
     ALERT("raise the alert succeeded_after_failed", "confirmed"),
     PAID_TWICE("raise the alert paid_twice", "paid_twice"),
-    ASK_LATER("ask again later", "unconfirmed"),
+    ASK_LATER("look up again later", "unconfirmed"),
     GIVE_UP("raise the alert late_evidence_unconfirmed", "late_evidence_unconfirmed");
 
     static final WriteDecision[] ALL = values();
 
-    final String words;
+    final String description;
     /** As in {@code refund_attempts.ended_as}. */
     final String endedAs;
 
-    WriteDecision(String words, String endedAs) {
-        this.words = words;
+    WriteDecision(String description, String endedAs) {
+        this.description = description;
         this.endedAs = endedAs;
     }
 }

@@ -1,114 +1,119 @@
 package dev.refundfence.model;
 
-/** From what was heard to the fenced write: store the receipt, then judge and write in one transaction. */
+/** Steps after a call: store its result, then decide and write in one transaction. */
 final class WriteSteps {
     private final Setting setting;
-    private final Decide decide;
-    private final Write write;
+    private final DecisionTable decisions;
+    private final FencedWrite write;
     private final EvidenceRule evidence;
 
     WriteSteps(Setting setting) {
         this.setting = setting;
-        decide = new Decide(setting);
-        write = new Write(setting);
+        decisions = new DecisionTable(setting);
+        write = new FencedWrite(setting);
         evidence = new EvidenceRule(setting);
     }
 
     void offer(World world, int i, Choices<World> choices) {
         switch (world.workers[i].phase) {
-            case HEARD -> store(world, i, choices);
-            case TO_WRITE -> judge(world, i, choices);
+            case HAS_RESULT -> store(world, i, choices);
+            case TO_WRITE -> offerDecisions(world, i, choices);
             case TO_LOCK -> {
-                WriteDecision resolve = world.workers[i].resolve;
+                WriteDecision decision = world.workers[i].decision;
                 choices.step(
-                        () -> choices.name(i) + " gets the lock and writes: " + resolve.words,
-                        next -> write.commit(next, i, resolve));
+                        () -> choices.name(i) + " gets the lock and writes: " + decision.description,
+                        next -> write.commit(next, i, decision));
             }
             case TO_BOOK ->
                 choices.step(() -> choices.name(i) + " books the refund in a second transaction", next -> {
-                    Write.book(next.job);
+                    FencedWrite.book(next.job);
                     next.workers[i].forget();
                 });
             case IDLE, UNCERTAIN, HOLDING, CALLING -> {}
         }
     }
 
-    /** Evidence is never fenced: whoever heard it stores it, however late. */
+    /** Evidence is not fenced: a worker stores its call result however late it is. */
     private void store(World world, int i, Choices<World> choices) {
-        CallOutcome answer = world.workers[i].answer;
+        CallOutcome outcome = world.workers[i].outcome;
         boolean late = !world.isNewestHolder(world.workers[i]);
-        choices.step(() -> choices.name(i) + " stores what it heard: " + answer.word(), next -> stored(next, i));
+        choices.step(() -> choices.name(i) + " stores its call result: " + outcome.word(), next -> stored(next, i));
         if (late && !setting.keeps(Guard.EVIDENCE_UNFENCED)) {
-            loses(i, " finds itself superseded and drops what it heard", choices);
+            offerLoss(i, " is superseded and discards its call result", choices);
         }
         if (late && !setting.keeps(Guard.RECEIPT_COMMITTED_FIRST)) {
-            loses(i, " stores its receipt within its write, which is superseded and rolls back", choices);
+            offerLoss(i, " stores its call result within its write, which is superseded and rolls back", choices);
         }
         if (!setting.keeps(Guard.OBSERVED_BEFORE_DECIDED)) {
             choices.step(
-                    () -> choices.name(i) + " acts on what it heard before storing it",
+                    () -> choices.name(i) + " acts on its call result before storing it",
                     next -> next.workers[i].phase = Worker.Phase.TO_WRITE);
         }
     }
 
-    private static void loses(int i, String how, Choices<World> choices) {
+    private static void offerLoss(int i, String how, Choices<World> choices) {
         choices.step(() -> choices.name(i) + how, next -> {
             next.workers[i].forget();
-            next.breaches(Breach.EVIDENCE_LOST);
+            next.recordViolation(Violation.EVIDENCE_LOST);
         });
     }
 
-    /** One transaction. A running holder's own answer is not marked unread: the next write judges it, and no send comes before. */
+    /**
+     * Stores the call result in one transaction. The current holder's reply for an open refund is not marked unread, because the next write
+     * evaluates it before any further send.
+     */
     void stored(World world, int i) {
         Worker worker = world.workers[i];
-        Row row = world.rows[worker.attempt];
+        AttemptRow row = world.rows[worker.attempt];
         boolean late = !world.isNewestHolder(worker);
         String timing = late ? "LATE" : "IN_TIME";
         world.trace.add(
                 i,
-                () -> new Operation.StoreResult(worker.holder(), worker.answer),
-                () -> row.heard.isEvidence() ? "SEEN_BEFORE" : timing);
-        if (row.heard == CallOutcome.NONE && worker.answer != CallOutcome.UNKNOWN) {
-            row.heard = worker.answer;
+                () -> new Operation.StoreResult(worker.holder(), worker.outcome),
+                () -> row.result.isEvidence() ? "SEEN_BEFORE" : timing);
+        if (row.result == CallOutcome.NONE && worker.outcome != CallOutcome.UNKNOWN) {
+            row.result = worker.outcome;
             world.noteProof(Evidence.bit(worker.attempt));
-            if (row.heard.isEvidence() && (late || world.job.state.isClosed())) {
+            if (row.result.isEvidence() && (late || world.job.state.isClosed())) {
                 evidence.arrived(world, Evidence.bit(worker.attempt));
             }
         }
         worker.goesToWrite();
     }
 
-    private void judge(World world, int i, Choices<World> choices) {
+    private void offerDecisions(World world, int i, Choices<World> choices) {
         if (!write.applies(world, world.workers[i])) {
             WriteDecision any =
                     world.workers[i].kind == ClaimKind.VERIFY ? WriteDecision.GIVE_UP : WriteDecision.REVIEW;
-            choices.step(() -> choices.name(i) + " asks to write and is refused", next -> write.commit(next, i, any));
+            choices.step(() -> choices.name(i) + " tries to write and is refused", next -> write.commit(next, i, any));
             return;
         }
-        for (WriteDecision resolve : decide.held(world, world.workers[i])) {
+        for (WriteDecision decision : decisions.possibleDecisions(world, world.workers[i])) {
             if (setting.keeps(Guard.LOCK_THEN_READ)) {
-                write(i, resolve, choices);
+                write(i, decision, choices);
             } else {
                 choices.step(() -> choices.name(i) + " reads the evidence and waits for the lock", next -> {
                     next.workers[i].phase = Worker.Phase.TO_LOCK;
-                    next.workers[i].resolve = resolve;
-                    next.workers[i].judged = next.unread;
+                    next.workers[i].decision = decision;
+                    next.workers[i].evaluated = next.unread;
                 });
             }
         }
     }
 
-    /** After a lost answer the worker writes again, and the fence answers. */
-    private void write(int i, WriteDecision resolve, Choices<World> choices) {
+    /** After an unacknowledged COMMIT the worker repeats the write, and the fence rejects it. */
+    private void write(int i, WriteDecision decision, Choices<World> choices) {
         choices.step(
-                () -> choices.name(i) + " judges and writes: " + resolve.words, next -> write.commit(next, i, resolve));
+                () -> choices.name(i) + " decides and writes: " + decision.description,
+                next -> write.commit(next, i, decision));
         choices.fault(
                 Fault.LOST_COMMIT,
-                () -> choices.name(i) + " judges and writes: " + resolve.words + ", and the COMMIT's answer is lost",
+                () -> choices.name(i) + " decides and writes: " + decision.description
+                        + ", and the COMMIT is not acknowledged",
                 next -> {
                     Worker before = new Worker();
                     before.copy(next.workers[i]);
-                    write.commit(next, i, resolve);
+                    write.commit(next, i, decision);
                     next.workers[i].copy(before);
                 });
     }

@@ -1,4 +1,4 @@
-/** The protocol of docs/fencing.md as a finite state machine, searched to the end: what holds, and what each guard prevents. */
+/** A finite model of the protocol in docs/fencing.md, searched exhaustively to check the invariants and show what each guard prevents. */
 @NullMarked
 package dev.refundfence.model;
 

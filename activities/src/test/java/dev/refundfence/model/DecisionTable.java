@@ -5,19 +5,20 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The table of decisions. Where a decision depends on how long something has gone on (budgets, visibility delays), all of its
- * results are possible at any time.
+ * The model's decision table. Where a decision depends on elapsed time (time limits, visibility delays), all of its results are possible at
+ * any time.
  */
-final class Decide {
+final class DecisionTable {
     private final Setting setting;
 
-    Decide(Setting setting) {
+    DecisionTable(Setting setting) {
         this.setting = setting;
     }
 
-    /** What a holder may decide now. It brings an answer of its own only where a guard is taken away. */
-    Set<WriteDecision> held(World world, Worker worker) {
-        CallOutcome last = worker.answer == CallOutcome.NONE ? world.rows[world.job.attempt].outcome() : worker.answer;
+    /** The decisions that the holder may take now. It uses an unstored call result only if a guard is removed. */
+    Set<WriteDecision> possibleDecisions(World world, Worker worker) {
+        CallOutcome last =
+                worker.outcome == CallOutcome.NONE ? world.rows[world.job.attempt].outcome() : worker.outcome;
         return world.job.state.isClosed() && setting.keeps(Guard.CLOSED_HAS_OWN_DECISIONS)
                 ? closed(world, last)
                 : open(world, last);
@@ -27,101 +28,101 @@ final class Decide {
         Evidence all = Evidence.stored(world);
         boolean failed = all.failed() || last == CallOutcome.FAILED;
         boolean anew = all.succeededAnew() || last == CallOutcome.SUCCEEDED_ANEW;
-        boolean first = all.succeededFirst() || last == CallOutcome.SUCCEEDED || believesHint(all);
+        boolean first = all.succeededFirst() || last == CallOutcome.SUCCEEDED || trustsHint(all);
         if (first || anew) {
-            // A failure speaks of the first refund only. Proofs that contradict each other go to a person.
+            // A failure refers to the provider's first refund only. Contradictory proofs go to review.
             return EnumSet.of(first && (failed || anew) ? WriteDecision.REVIEW : WriteDecision.COMPLETE);
         }
         if (failed) {
             return failed(world);
         }
         if (all.says(CallOutcome.PENDING) || last == CallOutcome.PENDING) {
-            return askAgain();
+            return lookUpOrReview();
         }
         Set<WriteDecision> possible = all.says(CallOutcome.DECLINED) || last == CallOutcome.DECLINED
                 ? declined(world, last)
                 : undecided(world, last);
         if (all.has(Event.SUCCESS_HINT)) {
-            possible.addAll(askAgain());
+            possible.addAll(lookUpOrReview());
         }
         return possible;
     }
 
-    /** Another look-up, or a person when the time for that is used up. */
-    private static Set<WriteDecision> askAgain() {
+    /** Another look-up, or review if the time limit has passed. */
+    private static Set<WriteDecision> lookUpOrReview() {
         return EnumSet.of(WriteDecision.LOOK_UP_NEXT, WriteDecision.REVIEW);
     }
 
-    /** The protocol never does: a hint leads to a look-up, whose answer is the proof. */
-    private boolean believesHint(Evidence all) {
+    /** False in the full protocol, where a hint only triggers a look-up. */
+    private boolean trustsHint(Evidence all) {
         return !setting.keeps(Guard.HINT_IS_LOOKED_UP) && all.has(Event.SUCCESS_HINT);
     }
 
-    /** Another begun send may still reach a provider that executes again what had failed. */
+    /** Another open send may still reach a provider that executes failed refunds again. */
     private Set<WriteDecision> failed(World world) {
         boolean mayComeAgain = world.openSends() > 1
                 && setting.contract().executesFailedAgain
-                && !hasLanded(world)
+                && !isFailureConfirmed(world)
                 && setting.keeps(Guard.FAILED_WAITS);
-        return mayComeAgain ? askAgain() : EnumSet.of(WriteDecision.FAIL);
+        return mayComeAgain ? lookUpOrReview() : EnumSet.of(WriteDecision.FAIL);
     }
 
-    /** Whether a look-up that was begun when nothing could be on its way any more still said that it failed. */
-    private boolean hasLanded(World world) {
+    /** Whether a look-up that began after max_in_flight had passed still reported the failure. */
+    private boolean isFailureConfirmed(World world) {
         if (!setting.keeps(Guard.FAILED_LOOKS_AGAIN)) {
-            return world.job.flightOver;
+            return world.job.maxInFlightOver;
         }
-        boolean landed = false;
-        // A send that was begun later than such a look-up opens the question anew.
-        for (Row row : world.rows) {
-            landed = !row.isOpenSend() && (landed || (row.landed && row.heard == CallOutcome.FAILED));
+        boolean afterMaxInFlight = false;
+        // A send that began after such a look-up invalidates it.
+        for (AttemptRow row : world.rows) {
+            afterMaxInFlight = !row.isOpenSend()
+                    && (afterMaxInFlight || (row.afterMaxInFlight && row.result == CallOutcome.FAILED));
         }
-        return landed;
+        return afterMaxInFlight;
     }
 
-    /** A refusal speaks for its own request only. */
-    private Set<WriteDecision> declined(World world, CallOutcome answer) {
+    /** A refusal applies only to its own request, unless the provider stores refusals. */
+    private Set<WriteDecision> declined(World world, CallOutcome outcome) {
         boolean othersOpen = false;
-        for (Row row : world.rows) {
-            othersOpen |= row.isOpenSend() && row.heard != CallOutcome.DECLINED;
+        for (AttemptRow row : world.rows) {
+            othersOpen |= row.isOpenSend() && row.result != CallOutcome.DECLINED;
         }
         boolean isFinal =
                 !othersOpen || setting.contract().storesRefusals || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS);
-        Set<WriteDecision> possible = isFinal ? EnumSet.of(WriteDecision.FAIL) : askAgain();
-        // Any refusal may be a temporary one: a person is asked, or the send that a person ordered is repeated.
+        Set<WriteDecision> possible = isFinal ? EnumSet.of(WriteDecision.FAIL) : lookUpOrReview();
+        // Any refusal may be temporary: go to review, or repeat the send that an operator ordered.
         if (world.isRefusedForNow(setting)) {
             possible.add(WriteDecision.REVIEW);
             if (world.job.next == ClaimKind.SEND) {
                 possible.add(WriteDecision.SEND_NEXT);
             }
         }
-        if (answer == CallOutcome.NOT_SENT) {
-            possible.addAll(undecided(world, answer));
+        if (outcome == CallOutcome.NOT_SENT) {
+            possible.addAll(undecided(world, outcome));
         }
         return possible;
     }
 
-    /** Nothing stored says how it ended: the last exchange says what to do next. */
+    /** No evidence shows the outcome, so the last call's result determines the next step. */
     private Set<WriteDecision> undecided(World world, CallOutcome last) {
         boolean send = world.job.next == ClaimKind.SEND;
         if (last == CallOutcome.NOT_FOUND) {
             return notFound(world);
         }
         if (last.isUnsent()) {
-            return send ? EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW) : askAgain();
+            return send ? EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW) : lookUpOrReview();
         }
         if (send) {
             return EnumSet.of(WriteDecision.LOOK_UP_NEXT);
         }
-        boolean nothingToAsk = setting.contract() == Contract.NO_LOOK_UP
+        boolean maySendWithoutLookUp = setting.contract() == Contract.NO_LOOK_UP
                 && (world.openSends() == 0 || !setting.keeps(Guard.SILENCE_IS_NO_ANSWER));
-        return nothingToAsk ? EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW) : askAgain();
+        return maySendWithoutLookUp ? EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW) : lookUpOrReview();
     }
 
-    /** A not-found is no proof: with a send open it allows a resend under the provider's promise, and nothing else. */
+    /** Not-found is no proof. With an open send, it allows a resend only if the contract does. */
     private Set<WriteDecision> notFound(World world) {
-        // Under this fence no older copy can begin any more, and no begun send is open: nothing of ours can be on its
-        // way.
+        // No send is open and the fence stops older holders from beginning one, so no request can be in flight.
         if (world.openSends() == 0) {
             return EnumSet.of(WriteDecision.SEND_NEXT);
         }
@@ -134,14 +135,14 @@ final class Decide {
         return EnumSet.of(WriteDecision.LOOK_UP_NEXT, resend ? WriteDecision.SEND_NEXT : WriteDecision.REVIEW);
     }
 
-    /** Evidence against a closed refund was looked up: {@code VerifyPolicy}. */
+    /** Mirrors {@code VerifyPolicy}: decides after the look-up of a closed refund. */
     private Set<WriteDecision> closed(World world, CallOutcome last) {
         Evidence unread = Evidence.of(world, world.unread);
         if (world.job.state == RefundState.SUCCEEDED) {
-            if (isSecondSuccessTold(world)) {
+            if (isSecondSuccessReported(world)) {
                 return EnumSet.of(WriteDecision.PAID_TWICE);
             }
-            // A refusal is unread here only where a guard is taken away.
+            // A refusal can be unread here only if a guard is removed.
             if ((unread.failed() || unread.says(CallOutcome.DECLINED)) && last != CallOutcome.SUCCEEDED) {
                 return EnumSet.of(WriteDecision.RETURN);
             }
@@ -153,7 +154,7 @@ final class Decide {
         return EnumSet.of(WriteDecision.ASK_LATER, WriteDecision.GIVE_UP);
     }
 
-    private boolean isSecondSuccessTold(World world) {
+    private boolean isSecondSuccessReported(World world) {
         Evidence all = Evidence.stored(world);
         if (!world.job.bookedAnew) {
             return all.succeededAnew();

@@ -5,13 +5,13 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.review.Resolution;
 import java.util.Locale;
 
-/** What people do: a person resolves a review on what was seen some time before, a customer cancels. */
-final class PeopleSteps {
+/** Manual steps: an operator resolves a review using possibly stale information, or a customer cancels. */
+final class ManualSteps {
     private static final int ACTS = 2;
 
     private final Setting setting;
 
-    PeopleSteps(Setting setting) {
+    ManualSteps(Setting setting) {
         this.setting = setting;
     }
 
@@ -20,14 +20,14 @@ final class PeopleSteps {
         boolean inReview = world.job.state == RefundState.MANUAL_REVIEW;
         boolean mayLook = inReview || world.job.state == RefundState.FAILED;
         if (!world.operator.looked && mayLook && world.operator.acts < ACTS) {
-            choices.fault(Fault.OPERATOR, () -> "an operator looks at the refund" + sight(world), this::look);
+            choices.fault(Fault.OPERATOR, () -> "an operator looks at the refund" + describeView(world), this::look);
         }
         if (world.operator.looked) {
             act(world, choices);
         }
     }
 
-    /** Checks under the lock that it is ready and that no send was ever begun. */
+    /** A cancellation requires, under the lock, that the refund is ready and no send has begun. */
     private void cancel(World world, Choices<World> choices) {
         boolean unsent = !world.everSent() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
         if (world.job.state == RefundState.READY && unsent) {
@@ -50,22 +50,22 @@ final class PeopleSteps {
         }
     }
 
-    private static String sight(World world) {
-        return " and at the provider, which shows it " + shown(world).name().toLowerCase(Locale.ROOT);
+    private static String describeView(World world) {
+        return " and at the provider, which shows: " + shown(world).name().toLowerCase(Locale.ROOT);
     }
 
     private static Refund shown(World world) {
         return world.provider.hidden ? Refund.NONE : world.provider.refund;
     }
 
-    /** What was seen is what will be acted on: between the look and the act lie minutes or days. */
+    /** Records what the operator sees. The resolution may follow minutes or days later. */
     private void look(World world) {
         Operator operator = world.operator;
         operator.looked = true;
         operator.acts++;
         operator.seen = world.job.state;
         operator.attempt = world.job.attempt;
-        operator.landed = world.job.flightOver
+        operator.afterMaxInFlight = world.job.maxInFlightOver
                 || !world.everSent()
                 || world.isRefusedForNow(setting)
                 || !setting.keeps(Guard.OPERATOR_WAITS);
@@ -77,9 +77,9 @@ final class PeopleSteps {
         operator.sawHint = Evidence.stored(world).has(Event.FAILURE_HINT);
     }
 
-    /** Acts that the database refuses are no steps: they change nothing. */
+    /** Resolutions that the database would refuse change nothing, so they are not offered. */
     private void act(World world, Choices<World> choices) {
-        choices.fault(Fault.OPERATOR, () -> "the operator turns away", next -> next.operator.turnsAway());
+        choices.fault(Fault.OPERATOR, () -> "the operator leaves without acting", next -> next.operator.reset());
         if (!fenceHolds(world)) {
             return;
         }
@@ -113,7 +113,7 @@ final class PeopleSteps {
         return world.job.state == world.operator.seen && world.job.attempt == world.operator.attempt;
     }
 
-    /** A failure was a proof too: a person's word alone does not outweigh it. */
+    /** A failure rests on a proof, so an operator can overrule it only with a proof of success. */
     private static boolean isProven(World world) {
         Evidence all = Evidence.stored(world);
         return world.operator.sawAnew ? all.succeededAnew() : all.succeededFirst() && !all.failed();
@@ -121,56 +121,56 @@ final class PeopleSteps {
 
     private boolean mayRelease(World world) {
         boolean read = world.unread == 0 || !setting.keeps(Guard.NO_UNREAD_UNDER_RELEASE);
-        return world.operator.landed && world.operator.sawNothing && read;
+        return world.operator.afterMaxInFlight && world.operator.sawNothing && read;
     }
 
-    /** A person's word that nothing moved. It may be wrong through no fault of ours; then the alert comes with the evidence. */
+    /** The operator confirms that nothing moved. If the provider hid the refund this is wrong, and later evidence raises an alert. */
     private void release(World world) {
-        judge(world);
+        checkRelease(world);
         world.operator.releasedMisled = world.operator.misled;
-        acts(world, Resolution.CONFIRM_NOTHING_MOVED);
+        submit(world, Resolution.CONFIRM_NOTHING_MOVED);
     }
 
-    /** Needs no wait: what a person has seen at the provider has happened. */
+    /** Needs no wait, because the operator has seen the refund at the provider. */
     private void confirmSucceeded(World world) {
         if (!isFenceTrue(world)) {
-            world.breaches(Breach.OLD_FENCE);
+            world.recordViolation(Violation.OLD_FENCE);
         }
         boolean sawHint = world.operator.sawHint;
-        acts(world, Resolution.CONFIRM_SUCCEEDED);
-        if (!sawHint && EvidenceRule.isBounceForgotten(world)) {
-            world.breaches(Breach.BOUNCE_FORGOTTEN);
+        submit(world, Resolution.CONFIRM_SUCCEEDED);
+        if (!sawHint && EvidenceRule.isReturnMissed(world)) {
+            world.recordViolation(Violation.RETURN_MISSED);
         }
     }
 
     private void resume(World world, Resolution resolution) {
         if (resolution == Resolution.SEND_AGAIN) {
-            judge(world);
+            checkRelease(world);
         } else if (!isFenceTrue(world)) {
-            world.breaches(Breach.OLD_FENCE);
+            world.recordViolation(Violation.OLD_FENCE);
         }
-        acts(world, resolution);
+        submit(world, resolution);
     }
 
-    private void acts(World world, Resolution resolution) {
+    private void submit(World world, Resolution resolution) {
         Operation.Version look = new Operation.Version(world.operator.seen, world.operator.attempt);
         Operation.Resolve resolving = new Operation.Resolve(look, resolution, world.operator.sawAnew);
         world.trace.add(World.OUTSIDE, () -> resolving, () -> "applied");
         apply(world, resolving);
-        world.operator.turnsAway();
+        world.operator.reset();
     }
 
     void apply(World world, Operation.Resolve resolving) {
         Job job = world.job;
         boolean hintsComeBack = job.state == RefundState.FAILED && setting.keeps(Guard.HINTS_COME_BACK_AFTER_FAILURE);
-        // Somebody may be looking up the failure that is overruled here.
+        // A worker may hold a claim to look up the failure that is overruled here.
         world.endClaim(resolving.resolution().word());
         switch (resolving.resolution()) {
             case CONFIRM_SUCCEEDED -> {
                 job.enter(RefundState.SUCCEEDED);
                 job.bookedAnew = resolving.anew();
                 job.alerted = false;
-                Write.book(job);
+                FencedWrite.book(job);
             }
             case CONFIRM_NOTHING_MOVED -> {
                 job.enter(RefundState.FAILED);
@@ -186,13 +186,13 @@ final class PeopleSteps {
         leaveUnread(world, world.unread | (hintsComeBack ? world.events & EvidenceRule.HINTS : 0));
     }
 
-    private static void judge(World world) {
+    private static void checkRelease(World world) {
         if (!isFenceTrue(world)) {
-            world.breaches(Breach.OLD_FENCE);
+            world.recordViolation(Violation.OLD_FENCE);
         }
         if (world.unread != 0) {
             boolean proof = Evidence.of(world, world.unread).succeeded();
-            world.breaches(proof ? Breach.RELEASED_OVER_PROOF : Breach.OVER_UNREAD);
+            world.recordViolation(proof ? Violation.RELEASED_OVER_PROOF : Violation.OVER_UNREAD);
         }
     }
 }

@@ -5,18 +5,18 @@ import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.model.Provider.Verdict;
 import dev.refundfence.refund.RefundState;
 
-/** What happens without a worker: time passes, delayed requests arrive, the provider lives on and sends events. */
-final class OutsideSteps {
+/** Steps that involve no worker: time passes, delayed requests arrive, the provider changes a refund or sends webhooks. */
+final class EnvironmentSteps {
     private final Setting setting;
 
-    OutsideSteps(Setting setting) {
+    EnvironmentSteps(Setting setting) {
         this.setting = setting;
     }
 
     void offer(World world, Choices<World> choices) {
         time(world, choices);
         waits(world, choices);
-        wire(world, choices);
+        delayedRequests(world, choices);
         refund(world, choices);
         events(world, choices);
     }
@@ -24,21 +24,21 @@ final class OutsideSteps {
     private void time(World world, Choices<World> choices) {
         Job job = world.job;
         if (job.claimId != 0 && !job.leaseOver) {
-            choices.step(() -> "the lease passes", next -> {
+            choices.step(() -> "the lease expires", next -> {
                 passes(next, Time.LEASE);
                 next.job.leaseOver = true;
             });
         }
-        // A provider that promises max_in_flight has no request of ours on the wire when it is over.
-        if (isFlightOfInterest(world) && !job.flightOver && world.provider.wireIsEmpty()) {
+        // By the contract, no request is still in flight once max_in_flight has passed.
+        if (isMaxInFlightRelevant(world) && !job.maxInFlightOver && world.provider.wireIsEmpty()) {
             choices.step(() -> "max_in_flight passes since the last begun send", next -> {
                 passes(next, Time.FLIGHT);
-                next.job.flightOver = true;
+                next.job.maxInFlightOver = true;
                 stall(next);
             });
         }
         if (world.everSent() && job.keyAge == 0) {
-            choices.fault(Fault.FORGET, () -> "the key's life nears its end", next -> {
+            choices.fault(Fault.FORGET, () -> "the key is about to expire", next -> {
                 passes(next, Time.KEY);
                 next.job.keyAge = 1;
             });
@@ -55,7 +55,7 @@ final class OutsideSteps {
     private static void waits(World world, Choices<World> choices) {
         Job job = world.job;
         if (job.claimId != 0 && !job.claimOld && !job.leaseOver && !world.rows[job.attempt].called) {
-            choices.fault(Fault.OLD_CLAIM, () -> "the claim grows too old for its call", next -> {
+            choices.fault(Fault.OLD_CLAIM, () -> "the claim becomes too old for its call", next -> {
                 passes(next, Time.CLAIM);
                 next.job.claimOld = true;
             });
@@ -74,14 +74,13 @@ final class OutsideSteps {
         world.trace.add(World.OUTSIDE, () -> new Operation.Pass(time), () -> "passed");
     }
 
-    /** Whether anything asks if max_in_flight is over; else its passing would only double the states. */
-    private boolean isFlightOfInterest(World world) {
-        boolean asked =
-                setting.has(Fault.OPERATOR) || (setting.contract().executesFailedAgain && world.openSends() > 1);
-        return asked && world.everSent();
+    /** Whether any decision depends on max_in_flight. If none does, modelling it would only double the states. */
+    private boolean isMaxInFlightRelevant(World world) {
+        boolean used = setting.has(Fault.OPERATOR) || (setting.contract().executesFailedAgain && world.openSends() > 1);
+        return used && world.everSent();
     }
 
-    /** Long times pass: whoever had begun a send and not sent it yet is past the slack. */
+    /** After a long time, every worker that has begun a send but not sent it is past the slack. */
     private void stall(World world) {
         for (Worker worker : world.workers) {
             worker.stalled |= worker.phase == Worker.Phase.CALLING
@@ -90,22 +89,23 @@ final class OutsideSteps {
         }
     }
 
-    /** An order that nobody waits for any more: it arrives, or it is lost for good, but it never comes twice. */
-    private void wire(World world, Choices<World> choices) {
+    /** A delayed request arrives once or is lost. No worker waits for its reply. */
+    private void delayedRequests(World world, Choices<World> choices) {
         if (world.provider.wireIsEmpty()) {
             return;
         }
-        choices.step(() -> "a delayed order arrives and is answered to nobody", next -> arrive(next, Verdict.EXECUTE));
-        choices.step(() -> "a delayed order is lost", next -> next.provider.arrival());
+        choices.step(
+                () -> "a delayed request arrives; no worker receives the reply", next -> arrive(next, Verdict.EXECUTE));
+        choices.step(() -> "a delayed request is lost", next -> next.provider.arrival());
         choices.fault(
-                Fault.REFUSE, () -> "a delayed order arrives and is refused", next -> arrive(next, Verdict.REFUSE));
+                Fault.REFUSE, () -> "a delayed request arrives and is refused", next -> arrive(next, Verdict.REFUSE));
     }
 
     private void arrive(World world, Verdict verdict) {
         world.provider.receives(world.provider.arrival(), setting.contract(), verdict);
     }
 
-    /** A bounce of the second id, or of money that is out twice, would tell no new story. */
+    /** Returns of a second refund, or of money paid twice, are left out: they add no new case. */
     private static void refund(World world, Choices<World> choices) {
         if (world.provider.refund == Refund.PENDING) {
             choices.step(() -> "the provider finishes the pending refund", next -> {
@@ -118,7 +118,7 @@ final class OutsideSteps {
                     next -> next.provider.refund = Refund.FAILED);
         }
         if (world.provider.refund == Refund.DONE && !world.provider.anew && world.provider.moved == 1) {
-            choices.fault(Fault.BOUNCE, () -> "the money comes back to the provider", next -> {
+            choices.fault(Fault.RETURN, () -> "the refund is returned", next -> {
                 next.provider.refund = Refund.RETURNED;
                 next.provider.moved--;
             });
@@ -134,36 +134,37 @@ final class OutsideSteps {
         }
     }
 
-    /** A proof comes at any time after what it tells of, even when that has changed since. A hint comes at any time at all. */
+    /** A proof may arrive at any time after the fact, even if the refund has changed since. A hint may arrive at any time. */
     private void events(World world, Choices<World> choices) {
         Refund refund = world.provider.refund;
         boolean anew = world.provider.anew;
         if (refund == Refund.RETURNED || (refund == Refund.DONE && !anew)) {
-            comes(world, Fault.WEBHOOK, Event.SUCCESS_PROOF, choices);
+            offerEvent(world, Fault.WEBHOOK, Event.SUCCESS_PROOF, choices);
         }
         if (refund == Refund.FAILED || refund == Refund.RETURNED) {
-            comes(world, Fault.WEBHOOK, Event.FAILURE_PROOF, choices);
+            offerEvent(world, Fault.WEBHOOK, Event.FAILURE_PROOF, choices);
         }
         boolean hinted = Evidence.of(world, world.events).hints();
         if (!hinted || setting.manyHints()) {
-            comes(world, Fault.HINT, Event.SUCCESS_HINT, choices);
-            comes(world, Fault.HINT, Event.FAILURE_HINT, choices);
+            offerEvent(world, Fault.HINT, Event.SUCCESS_HINT, choices);
+            offerEvent(world, Fault.HINT, Event.FAILURE_HINT, choices);
         }
     }
 
-    private void comes(World world, Fault fault, Event event, Choices<World> choices) {
+    private void offerEvent(World world, Fault fault, Event event, Choices<World> choices) {
         boolean seen = (world.events & event.bit()) != 0;
         if (!seen) {
-            choices.fault(fault, () -> event.words + " is stored", next -> arrives(next, event));
+            choices.fault(
+                    fault, () -> event.description + " arrives by webhook and is stored", next -> arrives(next, event));
         } else if (!setting.keeps(Guard.EVENTS_ONCE)) {
             choices.fault(
                     fault,
-                    () -> event.words + " comes again and is stored again",
-                    next -> next.breaches(Breach.EVIDENCE_LOST));
+                    () -> event.description + " is delivered again and stored again",
+                    next -> next.recordViolation(Violation.EVIDENCE_LOST));
         }
     }
 
-    /** One transaction: the observation and its effect. */
+    /** Stores the observation and applies its effect in one transaction. */
     void arrives(World world, Event event) {
         world.trace.add(World.OUTSIDE, () -> new Operation.StoreEvent(event), () -> "stored");
         world.events |= event.bit();
@@ -173,8 +174,8 @@ final class OutsideSteps {
         if (event == Event.SUCCESS_PROOF && open && !setting.keeps(Guard.EVENTS_THROUGH_THE_FENCE)) {
             world.job.state = RefundState.SUCCEEDED;
             world.job.claimId = 0;
-            Write.book(world.job);
-            world.breaches(Breach.OLD_FENCE);
+            FencedWrite.book(world.job);
+            world.recordViolation(Violation.OLD_FENCE);
         }
     }
 }

@@ -1,12 +1,12 @@
 package dev.refundfence.model;
 
-/** What crashes and Temporal do to an execution: it ends, it runs twice, it runs late, it is given up while it still runs. */
-final class CopySteps {
+/** Steps caused by crashes and by Temporal: an execution dies, runs twice, or is timed out while it still runs. */
+final class CrashSteps {
     private static final int COPIES = 2;
 
     private final Setting setting;
 
-    CopySteps(Setting setting) {
+    CrashSteps(Setting setting) {
         this.setting = setting;
     }
 
@@ -21,7 +21,7 @@ final class CopySteps {
         }
     }
 
-    /** A crash forgets all that the worker knew. What it had put on the wire may still arrive. */
+    /** A crash erases the worker's memory. A request that it has already sent may still arrive. */
     private void crash(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
         choices.fault(Fault.CRASH, () -> choices.name(i) + " crashes", next -> next.workers[i].forget());
@@ -35,7 +35,7 @@ final class CopySteps {
                 && !world.provider.wireIsFull()) {
             choices.fault(
                     Fault.CRASH,
-                    () -> choices.name(i) + " crashes; its request is on the wire, and its workflow task runs again",
+                    () -> choices.name(i) + " crashes; its request is in flight, and its workflow task runs again",
                     next -> {
                         next.provider.delay(setting.keyOf(next.workers[i]));
                         next.workers[i].startsAgain();
@@ -44,12 +44,12 @@ final class CopySteps {
         if (worker.phase == Worker.Phase.TO_WRITE) {
             choices.fault(
                     Fault.COPY,
-                    () -> choices.name(i) + " ends: it was a copy whose result nobody waits for",
+                    () -> choices.name(i) + " ends: it was a duplicate execution, and its result is ignored",
                     next -> next.workers[i].forget());
         }
     }
 
-    /** Neither time-out stops the first execution: from here on both go on under one claim id. */
+    /** A time-out does not stop the first execution, so both continue under one claim id. */
     private void copy(Worker worker, int i, Choices<World> choices) {
         choices.fault(
                 Fault.COPY,
@@ -63,18 +63,18 @@ final class CopySteps {
         choices.fault(
                 Fault.COPY,
                 () -> choices.name(1 - i) + ", the workflow of " + choices.name(i)
-                        + ", gives up a step that still runs and goes on to the write",
+                        + ", times out a step that is still running and continues with the write",
                 next -> {
-                    Worker twin = copyOf(next, i);
-                    twin.goesToWrite();
-                    twin.answer = saysNotSent ? CallOutcome.NOT_SENT : CallOutcome.NONE;
+                    Worker duplicate = copyOf(next, i);
+                    duplicate.goesToWrite();
+                    duplicate.outcome = saysNotSent ? CallOutcome.NOT_SENT : CallOutcome.NONE;
                 });
     }
 
     private static Worker copyOf(World world, int i) {
         world.copies++;
-        Worker twin = world.workers[1 - i];
-        twin.copy(world.workers[i]);
-        return twin;
+        Worker duplicate = world.workers[1 - i];
+        duplicate.copy(world.workers[i]);
+        return duplicate;
     }
 }

@@ -6,46 +6,46 @@ import dev.refundfence.refund.RefundState;
 import java.util.Set;
 
 /** The fenced write: one transaction that changes the refund, its books and its unread evidence, or nothing. */
-final class Write {
+final class FencedWrite {
     private final Setting setting;
-    private final Decide decide;
+    private final DecisionTable decisions;
     private final EvidenceRule evidence;
 
-    Write(Setting setting) {
+    FencedWrite(Setting setting) {
         this.setting = setting;
-        decide = new Decide(setting);
+        decisions = new DecisionTable(setting);
         evidence = new EvidenceRule(setting);
     }
 
-    /** In the protocol the lease has no say: an expired lease that nobody took over still belongs to its holder. */
+    /** Whether the fence holds. The lease is ignored: a holder keeps an expired claim until it is taken over. */
     boolean applies(World world, Worker worker) {
         boolean fenced = setting.keeps(worker.kind == ClaimKind.VERIFY ? Guard.VERIFY_FENCE : Guard.FENCE_IN_WRITE);
         return (!fenced || world.fenceHolds(setting, worker))
                 && (setting.keeps(Guard.NO_LEASE_IN_WRITE) || !world.job.leaseOver);
     }
 
-    /** {@code resolve} means nothing unless the write {@link #applies}. */
-    void commit(World world, int i, WriteDecision resolve) {
+    /** Runs the write. {@code decision} is ignored unless the write {@link #applies}. */
+    void commit(World world, int i, WriteDecision decision) {
         Worker worker = world.workers[i];
-        world.trace.add(i, () -> new Operation.Write(worker.holder(), resolve), () -> answer(world, worker));
+        world.trace.add(i, () -> new Operation.Write(worker.holder(), decision), () -> result(world, worker));
         if (!applies(world, worker)) {
             if (world.isNewestHolder(worker) && Evidence.stored(world).provesPaid()) {
-                world.breaches(Breach.HOLDER_TURNED_AWAY);
+                world.recordViolation(Violation.HOLDER_REJECTED);
             }
             worker.forget();
             return;
         }
-        judgeSafety(world, worker, resolve);
-        judgePromises(world, resolve);
-        apply(world, resolve);
+        checkSafety(world, worker, decision);
+        checkOtherProperties(world, decision);
+        apply(world, decision);
         if (world.job.retryAfter && !world.job.notBefore) {
-            world.breaches(Breach.RETRY_AFTER_FORGOTTEN);
+            world.recordViolation(Violation.RETRY_AFTER_FORGOTTEN);
         }
         if (!setting.keeps(Guard.STATE_IN_FENCE)) {
             world.job.claimId = worker.claimId;
         }
         worker.forget();
-        if (resolve == WriteDecision.COMPLETE) {
+        if (decision == WriteDecision.COMPLETE) {
             world.job.bookedAnew = Evidence.stored(world).succeededAnew();
             if (setting.keeps(Guard.BOOKS_IN_ONE_TRANSACTION)) {
                 book(world.job);
@@ -53,14 +53,14 @@ final class Write {
                 worker.phase = Worker.Phase.TO_BOOK;
             }
         }
-        leaveUnread(world, resolve);
+        leaveUnread(world, decision);
     }
 
-    /** For scripts: also what the claim's record says, and whether the evidence makes the policy change the books. */
-    private String answer(World world, Worker worker) {
-        Row row = world.rows[worker.attempt];
+    /** The result that scripts expect, including the attempt's outcome and whether the evidence requires a booking. */
+    private String result(World world, Worker worker) {
+        AttemptRow row = world.rows[worker.attempt];
         if (applies(world, worker)) {
-            Set<WriteDecision> possible = decide.held(world, worker);
+            Set<WriteDecision> possible = decisions.possibleDecisions(world, worker);
             boolean books = possible.contains(WriteDecision.COMPLETE) || possible.contains(WriteDecision.RETURN);
             return "applied on " + row.outcome() + (books ? ", to be booked" : "");
         }
@@ -69,66 +69,66 @@ final class Write {
         return wrote ? "already_applied" : "superseded";
     }
 
-    /** What no commit may do. It is told from the whole state and never from what the guards say, or a search would prove itself. */
-    private static void judgeSafety(World world, Worker worker, WriteDecision resolve) {
-        Row row = world.rows[worker.attempt];
-        boolean staysOpen = resolve == WriteDecision.SEND_NEXT
-                || resolve == WriteDecision.LOOK_UP_NEXT
-                || resolve == WriteDecision.REVIEW;
+    /** Finds violations from the state alone. Using the guards here would make the search circular. */
+    private static void checkSafety(World world, Worker worker, WriteDecision decision) {
+        AttemptRow row = world.rows[worker.attempt];
+        boolean staysOpen = decision == WriteDecision.SEND_NEXT
+                || decision == WriteDecision.LOOK_UP_NEXT
+                || decision == WriteDecision.REVIEW;
         if (!world.isNewestHolder(worker)) {
-            world.breaches(Breach.OLD_FENCE);
+            world.recordViolation(Violation.OLD_FENCE);
         }
         if (staysOpen && world.job.state.isClosed()) {
-            world.breaches(Breach.REOPENED);
+            world.recordViolation(Violation.REOPENED);
         }
-        if (resolve == WriteDecision.SEND_NEXT
+        if (decision == WriteDecision.SEND_NEXT
                 && row.isOpenSend()
-                && row.heard == CallOutcome.NONE
-                && worker.answer == CallOutcome.NOT_SENT) {
-            world.breaches(Breach.NOT_SENT_OVER_CALL);
+                && row.result == CallOutcome.NONE
+                && worker.outcome == CallOutcome.NOT_SENT) {
+            world.recordViolation(Violation.NOT_SENT_OVER_CALL);
         }
-        boolean missed = worker.phase == Worker.Phase.TO_LOCK && (world.unread & ~worker.judged) != 0;
-        if (missed && (resolve == WriteDecision.FAIL || resolve == WriteDecision.REVIEW)) {
-            world.breaches(Breach.OVER_UNREAD);
+        boolean missed = worker.phase == Worker.Phase.TO_LOCK && (world.unread & ~worker.evaluated) != 0;
+        if (missed && (decision == WriteDecision.FAIL || decision == WriteDecision.REVIEW)) {
+            world.recordViolation(Violation.OVER_UNREAD);
         }
-        if (worker.answer.isEvidence() && row.heard == CallOutcome.NONE) {
-            world.breaches(Breach.EVIDENCE_LOST);
+        if (worker.outcome.isEvidence() && row.result == CallOutcome.NONE) {
+            world.recordViolation(Violation.EVIDENCE_LOST);
         }
-        if (resolve == WriteDecision.RETURN && world.provider.refund != Refund.RETURNED) {
-            world.breaches(Breach.CLOSED_WRONG);
+        if (decision == WriteDecision.RETURN && world.provider.refund != Refund.RETURNED) {
+            world.recordViolation(Violation.CLOSED_WRONG);
         }
     }
 
-    private void judgePromises(World world, WriteDecision resolve) {
+    private void checkOtherProperties(World world, WriteDecision decision) {
         if (world.openSends() == 0 || world.job.next == ClaimKind.SEND) {
             return;
         }
-        boolean givesUp = resolve == WriteDecision.SEND_NEXT || resolve == WriteDecision.REVIEW;
+        boolean givesUp = decision == WriteDecision.SEND_NEXT || decision == WriteDecision.REVIEW;
         if (givesUp
                 && world.provider.hidden
-                && world.rows[world.job.attempt].heard == CallOutcome.NOT_FOUND
+                && world.rows[world.job.attempt].result == CallOutcome.NOT_FOUND
                 && Evidence.stored(world).saysOnly(CallOutcome.NOT_FOUND)) {
-            world.breaches(Breach.HASTY);
+            world.recordViolation(Violation.ABSENT_TOO_EARLY);
         }
-        if (resolve == WriteDecision.SEND_NEXT && !setting.contract().mayResend) {
-            world.breaches(Breach.FUTILE);
+        if (decision == WriteDecision.SEND_NEXT && !setting.contract().mayResend) {
+            world.recordViolation(Violation.FUTILE_SEND);
         }
     }
 
-    private void apply(World world, WriteDecision resolve) {
+    private void apply(World world, WriteDecision decision) {
         Job job = world.job;
-        boolean throttled = world.rows[job.attempt].heard == CallOutcome.THROTTLED;
+        boolean throttled = world.rows[job.attempt].result == CallOutcome.THROTTLED;
         boolean stillOwed =
                 job.notBefore && EvidenceRule.hasUnreadProof(world) && setting.keeps(Guard.RETRY_AFTER_IS_KEPT);
         job.notBefore = throttled || stillOwed;
         job.retryAfter |= throttled;
         Due next = job.notBefore ? Due.AFTER_RETRY_AFTER : Due.NOW;
-        world.endClaim(resolve.endedAs);
-        switch (resolve) {
+        world.endClaim(decision.endedAs);
+        switch (decision) {
             case COMPLETE -> job.enter(RefundState.SUCCEEDED);
             case SEND_NEXT, LOOK_UP_NEXT -> {
                 job.enter(RefundState.READY);
-                job.next = resolve == WriteDecision.SEND_NEXT ? ClaimKind.SEND : ClaimKind.RECONCILE;
+                job.next = decision == WriteDecision.SEND_NEXT ? ClaimKind.SEND : ClaimKind.RECONCILE;
                 job.due = next;
             }
             case FAIL -> {
@@ -144,7 +144,7 @@ final class Write {
             case AGREE -> job.due = Due.NEVER;
             case ALERT, PAID_TWICE, GIVE_UP -> {
                 job.due = Due.NEVER;
-                // An alert about a mere hint excuses no wrong books.
+                // An alert about a mere hint does not excuse wrong books.
                 job.alerted |= (world.unread & ~EvidenceRule.HINTS) != 0;
             }
         }
@@ -153,20 +153,20 @@ final class Write {
         }
     }
 
-    /** The holder has judged everything. But the answer on which it closes may be older than a hint against it. */
-    private void leaveUnread(World world, WriteDecision resolve) {
-        if (resolve == WriteDecision.ASK_LATER && setting.keeps(Guard.DELETES_ONLY_WEIGHED)) {
+    /** Marks the evidence as read. Hints against a closing decision become unread, because they may be newer than its reply. */
+    private void leaveUnread(World world, WriteDecision decision) {
+        if (decision == WriteDecision.ASK_LATER && setting.keeps(Guard.DELETES_ONLY_WEIGHED)) {
             return;
         }
-        boolean closes = resolve == WriteDecision.COMPLETE || resolve == WriteDecision.FAIL;
+        boolean closes = decision == WriteDecision.COMPLETE || decision == WriteDecision.FAIL;
         evidence.leaveUnread(
                 world, closes && setting.keeps(Guard.HINTS_COME_BACK) ? world.events & EvidenceRule.HINTS : 0);
-        if (closes && EvidenceRule.isBounceForgotten(world)) {
-            world.breaches(Breach.BOUNCE_FORGOTTEN);
+        if (closes && EvidenceRule.isReturnMissed(world)) {
+            world.recordViolation(Violation.RETURN_MISSED);
         }
     }
 
-    /** Business row and balance. The counts stop at three: twice is already wrong, and states must stay finite. */
+    /** Adds the business row and updates the balance. Counts stop at three to keep the states finite; two is already a violation. */
     static void book(Job job) {
         job.businessRows = Math.min(3, job.businessRows + 1);
         job.booked = Math.min(3, job.booked + 1);

@@ -5,13 +5,13 @@ import dev.refundfence.store.review.Resolution;
 import java.util.EnumSet;
 import java.util.Random;
 
-/** Operations of nobody in particular: with fences that were never given, that are half of one and half of another, or that are old. */
-record Strangers(Random random, World world) {
-    /** A number for a random id that is never given. */
+/** Generates random operations, mostly with fences that are stale, mixed from two claims or never issued. */
+record RandomOperations(Random random, World world) {
+    /** Stands for a claim id that is never granted. */
     private static final int FOREIGN = 7;
 
     Operation any() {
-        // A review is a person's.
+        // Favour resolutions while the refund is in review.
         boolean inReview = world.job.state == RefundState.MANUAL_REVIEW;
         return inReview && random.nextBoolean() ? resolving(RefundState.MANUAL_REVIEW) : anything();
     }
@@ -28,13 +28,13 @@ record Strangers(Random random, World world) {
 
     private Operation resolving(RefundState seen) {
         return new Operation.Resolve(
-                new Operation.Version(seen, nearly()),
+                new Operation.Version(seen, likelyAttempt()),
                 one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)),
                 false);
     }
 
     private Operation write(Operation.Holder holder) {
-        WriteDecision resolve = holder.kind() == ClaimKind.VERIFY
+        WriteDecision decision = holder.kind() == ClaimKind.VERIFY
                 ? one(WriteDecision.RETURN, WriteDecision.ALERT, WriteDecision.ASK_LATER, WriteDecision.GIVE_UP)
                 : one(
                         WriteDecision.COMPLETE,
@@ -42,19 +42,19 @@ record Strangers(Random random, World world) {
                         WriteDecision.LOOK_UP_NEXT,
                         WriteDecision.FAIL,
                         WriteDecision.REVIEW);
-        return new Operation.Write(holder, resolve);
+        return new Operation.Write(holder, decision);
     }
 
     private Operation.Holder holder() {
-        int attempt = Math.clamp(nearly(), 1, World.ATTEMPTS);
-        int whose = random.nextBoolean() ? attempt : 1 + random.nextInt(World.ATTEMPTS);
-        int claim = world.rows[whose].claimId;
+        int attempt = Math.clamp(likelyAttempt(), 1, World.ATTEMPTS);
+        int owner = random.nextBoolean() ? attempt : 1 + random.nextInt(World.ATTEMPTS);
+        int claim = world.rows[owner].claimId;
         ClaimKind kind = attempt <= world.job.attempt ? world.rows[attempt].kind : ClaimKind.SEND;
         return new Operation.Holder(attempt, claim == 0 ? FOREIGN : claim, kind);
     }
 
     /** Mostly the newest attempt. */
-    private int nearly() {
+    private int likelyAttempt() {
         return random.nextBoolean() ? world.job.attempt : attempt();
     }
 
