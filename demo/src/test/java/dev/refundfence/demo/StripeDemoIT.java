@@ -42,7 +42,8 @@ class StripeDemoIT {
                                 // What is hidden from the first look-up is looked for once more, and not sent again.
                                 .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_NOT_FOUND_TIMES", "2"),
                         DatabaseStart::migrate);
-                StripeShop shop = new StripeShop(stripe, event -> StripeAccount.tells(stack.applicationUrl(), event))) {
+                StripeShop shop =
+                        new StripeShop(stripe, event -> StripeAccount.sendWebhook(stack.applicationUrl(), event))) {
             PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
             clean = new Demonstration(stack, shop, true, out)
                     .run(orders(stack.client().scope()), payments());

@@ -1,8 +1,8 @@
 package dev.refundfence.demo;
 
-import static dev.refundfence.app.stripe.StandInStripe.Trouble.BAD_GATEWAY;
-import static dev.refundfence.app.stripe.StandInStripe.Trouble.REPLY_IS_LOST;
-import static dev.refundfence.app.stripe.StandInStripe.Trouble.WRONG_AMOUNT;
+import static dev.refundfence.app.stripe.StandInStripe.Fault.BAD_GATEWAY;
+import static dev.refundfence.app.stripe.StandInStripe.Fault.REPLY_IS_LOST;
+import static dev.refundfence.app.stripe.StandInStripe.Fault.WRONG_AMOUNT;
 
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
@@ -55,7 +55,7 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
 
     @Override
     public void take(PaidOrder order) {
-        stripe.takes(order.debit(), order.capturedMinor(), order.currency().toLowerCase(Locale.ROOT));
+        stripe.capture(order.debit(), order.capturedMinor(), order.currency().toLowerCase(Locale.ROOT));
     }
 
     @Override
@@ -89,11 +89,11 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
     private void act(String payment, Fault fault) {
         Duration time = Duration.ofMillis(fault.number("ms", 0));
         switch (fault.wish().get("do").toString()) {
-            case "cut_reply" -> stripe.has(payment, REPLY_IS_LOST);
-            case "answer_502" -> stripe.has(payment, BAD_GATEWAY);
-            case "wrong_amount" -> stripe.has(payment, WRONG_AMOUNT);
+            case "cut_reply" -> stripe.injectFaults(payment, REPLY_IS_LOST);
+            case "answer_502" -> stripe.injectFaults(payment, BAD_GATEWAY);
+            case "wrong_amount" -> stripe.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> stripe.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
-            case "hide" -> stripe.hides(payment, 1);
+            case "hide" -> stripe.hideRefunds(payment, 1);
             case "bounce" -> stripe.beforeAnswering(payment, () -> in(time, () -> bounce(payment)));
             default -> throw new IllegalArgumentException("the stand-in does no " + fault.wish());
         }
@@ -105,7 +105,7 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
     }
 
     private void bounce(String payment) {
-        stripe.becomes(payment, "failed");
+        stripe.setStatus(payment, "failed");
         tell(stripe.event("evt_" + payment, "refund.failed", payment));
     }
 

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An order service asks over HTTP while a service behind the intake is away, and asks again when it is back. */
+/** A caller requests a refund over HTTP while Temporal or the database is down, and again when it is back. */
 @Tag("service")
 @Tag("shared-stack")
-// Last: it replaces the stack's database and Temporal server.
+// Runs last, because it replaces the stack's database and Temporal server.
 @Order(Integer.MAX_VALUE)
 class AwayIT {
 
@@ -46,13 +46,13 @@ class AwayIT {
 
     @Test
     void refund_is_accepted_without_temporal_and_carried_out_when_it_is_back() {
-        shop.takes("pay-away-1", 1500, "TWD");
+        shop.capture("pay-away-1", 1500, "TWD");
         stack.temporal().close();
 
         assertThat(caller.refund("away-1", "pay-away-1", 600).brief()).isEqualTo("201 ready");
         assertThat(caller.refund("away-1", "pay-away-1", 600).brief()).isEqualTo("200 ready");
 
-        // Everything that it knew is gone with it.
+        // The new server has none of the old workflows.
         TemporalServer temporal = TemporalServer.find(
                 PROGRESS,
                 new TemporalPlace(
@@ -61,13 +61,13 @@ class AwayIT {
                         0,
                         Keeping.MEMORY));
         assertThat(temporal.address()).isEqualTo(stack.temporal().address());
-        shop.awaitsState("away-1", "succeeded");
-        assertThat(shop.movedAtTheLedger("pay-away-1")).containsExactly(600L);
+        shop.awaitState("away-1", "succeeded");
+        assertThat(shop.movedAtLedger("pay-away-1")).containsExactly(600L);
     }
 
     @Test
     void nothing_is_half_taken_while_the_database_is_away() {
-        shop.takes("pay-away-2", 1500, "TWD");
+        shop.capture("pay-away-2", 1500, "TWD");
         stack.database().close();
 
         Response refused = caller.refund("away-2", "pay-away-2", 600);
@@ -85,8 +85,8 @@ class AwayIT {
         assertThat(database.where()).isEqualTo(stack.database().where());
         assertThat(shop.storedRefunds("away-2")).isZero();
         assertThat(caller.refund("away-2", "pay-away-2", 600).brief()).isEqualTo("201 ready");
-        shop.awaitsState("away-2", "succeeded");
-        assertThat(shop.movedAtTheLedger("pay-away-2")).containsExactly(600L);
+        shop.awaitState("away-2", "succeeded");
+        assertThat(shop.movedAtLedger("pay-away-2")).containsExactly(600L);
     }
 
     private static int port(String address) {

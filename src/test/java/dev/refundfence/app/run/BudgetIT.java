@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two instances, one budget, and a backlog: what arrives at the ledger, counted there. */
+/** Two instances share one rate limit and a backlog. The calls are counted at the ledger. */
 @Tag("service")
 @Tag("long")
 @Tag("instances")
@@ -58,15 +58,15 @@ class BudgetIT {
         stack.close();
     }
 
-    /** Asks for that many refunds, which all wait until they are let go. */
+    /** Requests the refunds while sends are paused, then resumes sends. */
     private void backlog(String name, int refunds) {
-        shop.takes("pay-" + name, refunds, "TWD");
-        shop.letsSend(false);
+        shop.capture("pay-" + name, refunds, "TWD");
+        shop.allowSends(false);
         ask(name, refunds);
-        shop.letsSend(true);
+        shop.allowSends(true);
     }
 
-    /** Asks both instances in turn, as fast as they answer. */
+    /** Requests the refunds from both instances in turn, as fast as they respond. */
     private void ask(String name, int refunds) {
         List<OrdersCaller> doors = instances.stream()
                 .map(instance -> new OrdersCaller(
@@ -81,15 +81,15 @@ class BudgetIT {
     }
 
     @Test
-    @Tag("full-size-only") // Calls per refund say little of a small backlog.
+    @Tag("full-size-only") // Calls per refund are meaningless for a small backlog.
     void provider_that_stood_still_is_not_stormed_when_it_is_back() {
         int refunds = 1_000;
         backlog("still", refunds);
-        shop.runsOut("refunds of the first third", () -> Math.max(0, refunds / 3 - shop.count("succeeded")));
+        shop.awaitZero("refunds of the first third", () -> Math.max(0, refunds / 3 - shop.count("succeeded")));
         stack.ledger().suspend();
         LockSupport.parkNanos(Duration.ofSeconds(10).toNanos());
         stack.ledger().resume();
-        shop.comesToRest();
+        shop.awaitIdle();
 
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         double callsPerRefund = (double) ledger.calls() / refunds;
@@ -102,7 +102,7 @@ class BudgetIT {
     void backlog_that_is_let_go_reaches_the_ledger_at_its_budget_and_no_faster() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         backlog("many", BACKLOG);
-        shop.comesToRest();
+        shop.awaitIdle();
 
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         Map<Long, Long> seconds = ledger.secondsByCalls();
@@ -119,9 +119,9 @@ class BudgetIT {
     @Test
     void fast_lanes_and_gates_of_two_instances_share_one_budget() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        shop.takes("pay-lanes", BACKLOG, "TWD");
+        shop.capture("pay-lanes", BACKLOG, "TWD");
         ask("lanes", BACKLOG);
-        shop.comesToRest();
+        shop.awaitIdle();
 
         long throughGate = IntStream.range(0, BACKLOG)
                 .mapToObj(i ->

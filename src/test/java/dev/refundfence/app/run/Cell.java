@@ -1,31 +1,31 @@
 package dev.refundfence.app.run;
 
-/** One fault at one place. */
+/** One cell of the crash matrix: one fault at one place. */
 record Cell(Place place, Kind kind) {
 
     /**
-     * A pause point in the life of a refund.
+     * A pause point that a refund passes.
      *
      * @param step the activity
-     * @param number counts the points that this step reaches on this way, from 1
+     * @param number its position among the points that this step reaches on this route, from 1
      * @param point its name
      */
     record Place(Route route, String step, int number, String point) {
 
-        /** Whether the refund's row is locked there, so that nobody else gets at it before this transaction ends. */
+        /** Whether the refund's row is locked there, which blocks every other transaction on it. */
         boolean isUnderLock() {
             return point.equals("ROW_LOCKED") || point.equals("BEFORE_COMMIT");
         }
     }
 
     enum Kind {
-        /** An exception is thrown right there. */
+        /** An exception is thrown at the pause point. */
         EXCEPTION,
         /** All connections of the application to the database are cut. */
         CUT,
         /** The process is killed with -9. */
         KILL,
-        /** The process stands still; its workflow is lost, its lease is over, another takes over and finishes; then it goes on. */
+        /** The process is suspended, loses its workflow and lease to another that finishes the refund, and is then resumed. */
         STALL,
         /** The database is killed with -9 and started again over the same files. */
         DATABASE

@@ -26,32 +26,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every fault at every place of every step, with two real processes of the application. {@code
- * -Dcrash.cells=40} runs so many, {@code -Dcrash.seed=7} with it those of an earlier run, {@code -Dcrash.only='complete.*STALL'} those whose line has
- * that.
+ * Injects every fault at every pause point of every step, with two real application processes. {@code -Dcrash.cells=40} runs a random
+ * sample of that size, {@code -Dcrash.seed=7} repeats an earlier sample, and {@code -Dcrash.only='complete.*STALL'} runs the cells whose
+ * line matches.
  */
 @Tag("service")
 @Tag("long")
 @Tag("crashes")
 class CrashIT {
 
-    // So low that every claim draws from the budget, and so passes the same places.
+    // Low enough that every claim draws from the rate limit and so passes the same pause points.
     private static final double CALLS_PER_SECOND = 19;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
     @TempDir
     private Path folder;
 
-    private Observer observer;
+    private PausePointServer observer;
     private Stack stack;
     private Shop shop;
-    private Watch watch;
+    private RefundProbe watch;
     private Outages outages;
     private CrashRunner runner;
 
     @BeforeEach
     void start() {
-        observer = new Observer();
+        observer = new PausePointServer();
         stack = Stack.start(
                 Progress.to(System.out),
                 StackPlan.passing(folder)
@@ -60,16 +60,15 @@ class CrashIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()),
+                        .running(PausePointServer.program()),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
-        watch = new Watch(stack);
+        watch = new RefundProbe(stack);
         outages = new Outages(stack, folder);
         List<Instance> instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
         ProcessLogs logs = new ProcessLogs(folder);
-        runner = new CrashRunner(
-                shop, watch, logs, new CrashRunner.House(instances, observer, new Faults(watch, outages, logs)));
+        runner = new CrashRunner(shop, watch, logs, instances, observer, new FaultInjector(watch, outages, logs));
     }
 
     @AfterEach
@@ -88,7 +87,7 @@ class CrashIT {
         if (sample != null) {
             long seed = Long.getLong("crash.seed", System.nanoTime());
             System.out.println("crash.seed=" + seed);
-            // A minute each: only for those who name them.
+            // These take a minute each, so a sample includes them only with crash.only.
             cells.removeIf(cell -> cell.kind() == Kind.STALL && ONLY.pattern().isEmpty());
             Collections.shuffle(cells, new Random(seed));
             cells = cells.subList(0, Math.min(cells.size(), sample));
@@ -100,8 +99,8 @@ class CrashIT {
         List<Place> places = runner.places();
         System.out.println("places: " + places.size());
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
-        shop.runsOut("events of the refunds that told the places", ledger::untold);
-        ledger.toldNothing();
+        shop.awaitZero("events of the refunds that told the places", ledger::undelivered);
+        ledger.markAllUndelivered();
         return places.stream()
                 .flatMap(place -> Stream.of(Kind.values()).map(kind -> new Cell(place, kind)))
                 .filter(cell -> ONLY.matcher(cell.toString()).find())
@@ -119,8 +118,9 @@ class CrashIT {
         }
         System.out.printf("cells: %d, wrong: %d%n", cells.size(), wrong.size());
         assertThat(wrong).isEmpty();
-        // An event may have brought the last one back from its review.
-        Soak.awaitLastWord(stack, shop);
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).broken(System.out)).isEmpty();
+        // A webhook may have reopened the last refund's review.
+        Soak.awaitWebhooksSettled(stack, shop);
+        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+                .isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.app.run.Cell.Place;
+import dev.refundfence.app.run.PausePointServer.Arrival;
 import dev.refundfence.services.Instance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
@@ -12,45 +13,50 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Carries refunds to a place, one after another, and lets a fault happen right there. */
+/** Runs one refund per cell up to the cell's place and injects the fault there. */
 final class CrashRunner {
 
-    private static final long LONGEST_WAY_SECONDS = 180;
+    private static final long REACH_TIMEOUT_SECONDS = 180;
     private static final String PAYMENT = "cells";
     private static final String SETTLED = "cells-settled";
 
     private final Shop shop;
-    private final Watch watch;
+    private final RefundProbe probe;
     private final ProcessLogs logs;
-    private final House house;
+    private final List<Instance> instances;
+    private final PausePointServer pausePoints;
+    private final FaultInjector faults;
     private int refunds;
 
-    /** Whom it works with. */
-    record House(List<Instance> instances, Observer observer, Faults faults) {
-        House {
-            instances = List.copyOf(instances);
-        }
-    }
-
-    CrashRunner(Shop shop, Watch watch, ProcessLogs logs, House house) {
+    CrashRunner(
+            Shop shop,
+            RefundProbe probe,
+            ProcessLogs logs,
+            List<Instance> instances,
+            PausePointServer pausePoints,
+            FaultInjector faults) {
         this.shop = shop;
-        this.watch = watch;
+        this.probe = probe;
         this.logs = logs;
-        this.house = house;
-        shop.takes(PAYMENT, 1_000_000_000, "TWD");
-        shop.takes(SETTLED, 1_000_000_000, "TWD");
-        shop.settles(SETTLED);
+        this.instances = List.copyOf(instances);
+        this.pausePoints = pausePoints;
+        this.faults = faults;
+        shop.capture(PAYMENT, 1_000_000_000, "TWD");
+        shop.capture(SETTLED, 1_000_000_000, "TWD");
+        shop.settle(SETTLED);
     }
 
-    /** All places there are: a refund goes each way undisturbed and tells them. */
+    /** Discovers all places by running one undisturbed refund on each route. */
     List<Place> places() {
         List<Place> places = new ArrayList<>();
         for (Route route : Route.values()) {
             Map<String, Integer> reached = new HashMap<>();
             String key = nextKey();
-            house.observer().judge(arrival -> {
+            pausePoints.respondWith(arrival -> {
                 if (isOf(key, arrival) && route.steps().contains(arrival.step())) {
                     synchronized (places) {
                         int number = reached.merge(arrival.step(), 1, Integer::sum);
@@ -59,51 +65,51 @@ final class CrashRunner {
                 }
                 return "go";
             });
-            // An event that comes in between could cause another claim.
+            // A webhook in between could cause another claim.
             order(route, key, "webhook_never");
-            watch.awaitRest(key);
-            // The last place is behind the write that brought it to rest.
+            probe.awaitRest(key);
+            // The last pause point comes after the final write.
             logs.awaitEnd(key, route.steps().getLast(), 0);
         }
-        house.observer().judge(arrival -> "go");
+        pausePoints.respondWith(arrival -> "go");
         return List.copyOf(places);
     }
 
-    /** Runs the cell and gives its line: what came of it, and {@code ok} at the end, or what is wrong. */
+    /** Runs the cell. The outcome prints as one line that ends with {@code ok} or {@code WRONG}. */
     Outcome run(Cell cell) {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
-        house.observer().judge(trap);
+        pausePoints.respondWith(trap);
         order(cell.place().route(), key);
-        Observer.Arrival caught = await(trap.caught());
+        PausePointServer.Arrival caught = await(trap.caught());
         long since = System.nanoTime();
-        house.faults().happen(cell.kind(), victim(caught), new Faults.Held(key, cell.place(), trap::release));
-        watch.awaitRest(key);
+        faults.inject(cell.kind(), victim(caught), new FaultInjector.Held(key, cell.place(), trap::release));
+        probe.awaitRest(key);
         double seconds = Duration.ofNanos(System.nanoTime() - since).toMillis() / 1000.0;
-        house.faults().awaitRepair();
-        // Once more: an event may have brought it back from its review meanwhile.
-        Found found = new Found(watch.awaitRest(key), shop.ledger().moved(key), logs.blocked(key));
-        return new Outcome(cell, seconds, found);
+        faults.awaitRepair();
+        // Wait again, because a webhook may have reopened the review meanwhile.
+        Records records = new Records(probe.awaitRest(key), shop.ledger().moved(key), logs.blocked(key));
+        return new Outcome(cell, seconds, records);
     }
 
     /**
-     * What the records say of a refund.
+     * What the databases and logs show about a refund.
      *
      * @param moved at the ledger, as {@code REFUND 1 x 100}
-     * @param blocked how many writes and calls came too late and were refused
+     * @param blocked how many late writes and calls were refused
      */
-    record Found(Watch.Fate fate, String moved, long blocked) {}
+    record Records(RefundProbe.Status status, String moved, long blocked) {}
 
     /**
-     * What came of a cell.
+     * The result of a cell.
      *
-     * @param seconds from the fault until the refund was at rest
+     * @param seconds from the fault until the refund was closed or in review
      */
-    record Outcome(Cell cell, double seconds, Found found) {
+    record Outcome(Cell cell, double seconds, Records records) {
 
         boolean isOk() {
-            String moved = found.moved();
-            return switch (found.fate().state()) {
+            String moved = records.moved();
+            return switch (records.status().state()) {
                 case "succeeded" -> moved.equals("REFUND 1 x 100");
                 case "failed" -> moved.isEmpty() && cell.place().route() == Route.REFUSED;
                 case "manual_review" -> cell.place().route() == Route.ODD_AMOUNT && moved.equals("REFUND 1 x 100");
@@ -116,11 +122,11 @@ final class CrashRunner {
             return "%s %-13s moved %-14s takeovers %d  blocked %d  late %d  %5.1f s  %s"
                     .formatted(
                             cell,
-                            found.fate().state(),
-                            found.moved().isEmpty() ? "nothing" : found.moved(),
-                            found.fate().takeovers(),
-                            found.blocked(),
-                            found.fate().late(),
+                            records.status().state(),
+                            records.moved().isEmpty() ? "nothing" : records.moved(),
+                            records.status().takeovers(),
+                            records.blocked(),
+                            records.status().late(),
                             seconds,
                             isOk() ? "ok" : "WRONG");
         }
@@ -131,30 +137,67 @@ final class CrashRunner {
         return "cell-" + refunds;
     }
 
-    private static boolean isOf(String key, Observer.Arrival arrival) {
+    private static boolean isOf(String key, PausePointServer.Arrival arrival) {
         return arrival.refund().endsWith("/" + key);
     }
 
-    private void order(Route route, String key, String... faults) {
-        shop.ledger().lies(key, Stream.concat(route.faults(), Stream.of(faults)).toArray(String[]::new));
+    private void order(Route route, String key, String... extraFaults) {
+        shop.ledger()
+                .inject(
+                        key,
+                        Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
         RefundOrder order =
                 RefundOrder.of(shop.ledger().scope(), key, route == Route.REFUSED ? SETTLED : PAYMENT, 100, "TWD");
-        // Its answer may never come: the step that gives it is among those that are crashed.
+        // The request may never return, because the accept step is among those that are crashed.
         var unused = CompletableFuture.runAsync(() -> shop.refunds().request(order));
     }
 
-    private Instance victim(Observer.Arrival caught) {
-        return house.instances().stream()
+    private Instance victim(PausePointServer.Arrival caught) {
+        return instances.stream()
                 .filter(instance -> instance.process().map(ProcessHandle::pid).orElse(0L) == caught.pid())
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static <T> T await(CompletableFuture<T> coming) {
+    private static <T> T await(CompletableFuture<T> future) {
         try {
-            return coming.get(LONGEST_WAY_SECONDS, TimeUnit.SECONDS);
+            return future.get(REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the refund never came to the place", e);
+            throw new IllegalStateException("the refund never reached the place", e);
+        }
+    }
+
+    /** Holds the first matching thread that reaches a place until it is released. All others pass. */
+    private static final class Trap implements PausePointServer.Responder {
+
+        private final Cell.Place place;
+        private final Predicate<Arrival> filter;
+        private final AtomicInteger reached = new AtomicInteger();
+        private final CompletableFuture<Arrival> caught = new CompletableFuture<>();
+        private final CompletableFuture<String> reply = new CompletableFuture<>();
+
+        Trap(Cell.Place place, Predicate<Arrival> filter) {
+            this.place = place;
+            this.filter = filter;
+        }
+
+        @Override
+        public String reply(Arrival arrival) {
+            if (!filter.test(arrival)
+                    || !arrival.step().equals(place.step())
+                    || reached.incrementAndGet() != place.number()) {
+                return "go";
+            }
+            caught.complete(arrival);
+            return reply.join();
+        }
+
+        CompletableFuture<Arrival> caught() {
+            return caught;
+        }
+
+        void release(String reply) {
+            this.reply.complete(reply);
         }
     }
 }

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Events of refunds on their way from a whole application to a receiver that fails, and to one that sees the application killed. */
+/** Delivery of events from a running application, when the receiver fails and when the application is killed. */
 @Tag("service")
 @Tag("shared-stack")
-// Late: the application that it restarts is slow until it has warmed up again.
+// Runs late, because the restarted application is slow until it has warmed up.
 @Order(Integer.MAX_VALUE - 1)
 class EventsIT {
 
@@ -39,11 +39,11 @@ class EventsIT {
         house = new CommandFixture(SharedStack.HOME, stack.addresses());
     }
 
-    /** The receiver's failures must meet no other test's events. */
+    /** The receiver's injected failures must not affect other tests' events. */
     @BeforeEach
     void awaitEarlierEvents() {
-        shop.comesToRest();
-        shop.runsOut("events that wait", shop::waitingEvents);
+        shop.awaitIdle();
+        shop.awaitZero("events that wait", shop::waitingEvents);
     }
 
     @AfterAll
@@ -62,12 +62,12 @@ class EventsIT {
         receiver.behaviour = Receiver.after(killed);
         asksFor("killed-1");
         awaitsHeard("killed-1", "refund.accepted");
-        shop.awaitsState("killed-1", "succeeded");
+        shop.awaitState("killed-1", "succeeded");
 
         stack.killApplication();
         receiver.behaviour = Receiver.status(204);
         killed.complete(null);
-        shop.eventsWaited("30 SECOND");
+        shop.backdateEvents("30 SECOND");
         stack.startApplication();
 
         awaitsHeard("killed-1", "refund.accepted", "refund.accepted", "refund.succeeded");
@@ -78,8 +78,8 @@ class EventsIT {
         receiver.behaviour = Receiver.status(503);
         asksFor("dead-1");
         awaitsHeard("dead-1", "refund.accepted");
-        shop.eventsWaited("3 DAY");
-        shop.awaits("a dead event", "dead-1", () -> refunds("events").contains("dead-1"));
+        shop.backdateEvents("3 DAY");
+        shop.await("a dead event", "dead-1", () -> refunds("events").contains("dead-1"));
         receiver.behaviour = Receiver.status(204);
 
         assertThat(refunds("events")).contains("refund.accepted", "HTTP 503", "exit " + ExitStatus.DONE);
@@ -87,7 +87,7 @@ class EventsIT {
         assertThat(refunds("events", "--redrive", "all", "--reason", "it is back"))
                 .contains("sent once more: 1", "exit " + ExitStatus.DONE);
 
-        shop.awaits(
+        shop.await(
                 "the end of all waiting",
                 "dead-1",
                 () -> !refunds("events", "--state", "waiting").contains("dead-1"));
@@ -96,15 +96,15 @@ class EventsIT {
     }
 
     private static void asksFor(String key) {
-        shop.takes("pay-" + key, 700, "TWD");
+        shop.capture("pay-" + key, 700, "TWD");
         shop.refunds().request(RefundOrder.of(SCOPE, key, "pay-" + key, 700, "TWD"));
     }
 
     private static void awaitsHeard(String key, String... types) {
-        shop.awaits(List.of(types) + " heard", key, () -> heard(key).equals(List.of(types)));
+        shop.await(List.of(types) + " heard", key, () -> heard(key).equals(List.of(types)));
     }
 
-    /** The types of what arrived about that refund, repetitions included. */
+    /** The types of the events received for this refund, including duplicates. */
     private static List<String> heard(String key) {
         return receiver.arrivals.stream()
                 .map(Receiver.Arrival::json)

@@ -38,7 +38,7 @@ class InstancesIT {
                 StackPlan.passing(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "3s")
-                        // A ledger that a busy machine makes slow is no ledger that falls silent.
+                        // A ledger that is slow on a busy machine must not cause time-outs.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
@@ -67,25 +67,26 @@ class InstancesIT {
             stack.startApplication();
             accepted = load.stop();
         }
-        shop.comesToRest();
-        Soak.awaitLastWord(stack, shop);
+        shop.awaitIdle();
+        Soak.awaitWebhooksSettled(stack, shop);
 
         assertThat(shop.count("succeeded")).isEqualTo(accepted);
-        assertThat(shop.troubles())
+        assertThat(shop.irregularAttempts())
                 .as("takeovers, and calls that nobody heard the end of")
                 .isEmpty();
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).broken(System.out)).isEmpty();
+        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+                .isEmpty();
     }
 
     @Test
     void each_invariant_is_found_broken_when_it_is() {
-        shop.takes("pay-planted", 1000, "TWD");
+        shop.capture("pay-planted", 1000, "TWD");
         shop.refunds().request(RefundOrder.of(stack.client().scope(), "planted", "pay-planted", 1000, "TWD"));
-        shop.comesToRest();
-        Soak.awaitLastWord(stack, shop);
+        shop.awaitIdle();
+        Soak.awaitWebhooksSettled(stack, shop);
 
-        try (Planted planted = new Planted(stack.applicationSchema(), stack.ledgerSchema())) {
-            planted.areFound();
+        try (PlantedViolations planted = new PlantedViolations(stack.applicationSchema(), stack.ledgerSchema())) {
+            planted.assertAllFound();
         }
     }
 }

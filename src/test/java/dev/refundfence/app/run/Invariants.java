@@ -19,9 +19,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * What must hold when the work is at rest, asked of our tables and of the ledger's own. Two things no table can tell: whether a resend had
- * the same bytes (the ledger refuses others under the same key), and that all this holds without Temporal's memory (I10): that is shown by
- * asking after it was lost.
+ * Checks the invariants against our tables and the ledger's, once no refund is in progress. Two things are not visible in tables: that a
+ * resend had the same bytes (the ledger refuses different ones under the same key), and I10, which tests check by running this after
+ * Temporal has lost its state.
  */
 final class Invariants {
 
@@ -35,10 +35,10 @@ final class Invariants {
     private final double callsPerSecond;
 
     /**
-     * Over the two schemas.
+     * Creates a checker for the two schemas.
      *
-     * @param application connects as the application does
-     * @param callsPerSecond the ledger's budget; its burst is once as much
+     * @param application connects as the application's database user
+     * @param callsPerSecond the ledger's rate limit; a burst of the same size is allowed on top
      */
     Invariants(DataSource refunds, DataSource ledger, DataSource application, double callsPerSecond) {
         this.refunds = refunds;
@@ -61,30 +61,30 @@ final class Invariants {
         return new DriverManagerDataSource(schema.url(), schema.migrationUser(), schema.migrationPassword());
     }
 
-    /** Prints a line for each thing that was asked, and gives what is wrong. */
-    List<Finding> broken(PrintStream out) {
+    /** Prints one line per check and returns the violations. */
+    List<Finding> violations(PrintStream out) {
         List<Finding> all = new ArrayList<>();
-        for (Question question : Question.ALL) {
-            all.addAll(said(
+        for (InvariantQuery query : InvariantQuery.ALL) {
+            all.addAll(report(
                     out,
-                    question.invariant(),
-                    question.holds(),
-                    ours.sql(question.sql()).query(String.class).list()));
+                    query.invariant(),
+                    query.holds(),
+                    ours.sql(query.sql()).query(String.class).list()));
         }
-        all.addAll(said(
+        all.addAll(report(
                 out, "I1", "the ledger moved money once per refund, and never more than was captured", movedTwice()));
-        all.addAll(said(out, "I3", "every change is one of the table's", unknownChanges()));
-        all.addAll(said(out, "I4", "what succeeded here is what moved there", unlikeTheLedger()));
-        all.addAll(said(out, "I5", "every event that was acknowledged is stored", lostEvents()));
-        all.addAll(said(out, "I7", "no more orders arrived than calls were begun", uncountedOrders()));
-        all.addAll(said(out, "I8", "the ledger was not called faster than agreed", tooFast()));
-        all.addAll(said(out, "I11", "the application cannot change its records", changeable()));
-        // The last: it ends with a rollback.
-        all.addAll(said(out, "I4", "our books agree with themselves", differences()));
+        all.addAll(report(out, "I3", "every change is one of the table's", unknownChanges()));
+        all.addAll(report(out, "I4", "what succeeded here is what moved there", differencesFromLedger()));
+        all.addAll(report(out, "I5", "every event that was acknowledged is stored", lostEvents()));
+        all.addAll(report(out, "I7", "no more refund requests arrived than sends were begun", uncountedRequests()));
+        all.addAll(report(out, "I8", "the ledger was not called faster than agreed", tooFast()));
+        all.addAll(report(out, "I11", "the application cannot change its records", changeable()));
+        // Must be last, because it ends with a rollback.
+        all.addAll(report(out, "I4", "our books agree with themselves", differences()));
         return all;
     }
 
-    private static List<Finding> said(PrintStream out, String invariant, String holds, List<String> wrong) {
+    private static List<Finding> report(PrintStream out, String invariant, String holds, List<String> wrong) {
         out.printf("  %-4s %-75s %s%n", invariant, holds, wrong.isEmpty() ? "yes" : "NO: " + wrong.size());
         wrong.stream().limit(5).forEach(line -> out.println("         " + line));
         return wrong.stream().map(line -> new Finding(invariant, line)).toList();
@@ -136,7 +136,7 @@ final class Invariants {
 
     private record Refund(String name, String key, String state, Long booked, String currency, String debit) {}
 
-    private List<String> unlikeTheLedger() {
+    private List<String> differencesFromLedger() {
         Map<String, Refund> refunds = ours
                 .sql(
                         "SELECT CONCAT(j.scope, '/', j.operation_key), j.provider_key, j.state, r.amount_minor, r.currency,"
@@ -161,7 +161,7 @@ final class Invariants {
                 .forEach(refund -> wrong.add(refund + " there: " + moved.get(refund.key())));
         moved.keySet().stream()
                 .filter(key -> !refunds.containsKey(key))
-                .forEach(key -> wrong.add("nobody here knows of " + moved.get(key)));
+                .forEach(key -> wrong.add("our tables have no refund for " + moved.get(key)));
         return wrong;
     }
 
@@ -175,7 +175,7 @@ final class Invariants {
                         && there.debit().equals(here.debit());
             case RETURNED -> there != null && there.standing() == 0;
             case READY, RUNNING, FAILED, CANCELLED -> there == null || there.standing() == 0;
-            // A person is asked.
+            // An operator decides, so either is possible.
             case MANUAL_REVIEW -> true;
         };
     }
@@ -192,12 +192,14 @@ final class Invariants {
                 .toList();
     }
 
-    private List<String> uncountedOrders() {
+    private List<String> uncountedRequests() {
         long begun = ours.sql("SELECT COUNT(*) FROM refund_attempts WHERE kind = 'send' AND called_at IS NOT NULL")
                 .query(Long.class)
                 .single();
-        long heard = ledger.ordersHeard();
-        return heard <= begun ? List.of() : List.of(heard + " orders arrived, and " + begun + " calls were begun");
+        long arrived = ledger.refundRequests();
+        return arrived <= begun
+                ? List.of()
+                : List.of(arrived + " refund requests arrived, and " + begun + " sends were begun");
     }
 
     private List<String> tooFast() {
@@ -230,4 +232,12 @@ final class Invariants {
         return new BookAudit(new Transactions(refunds))
                 .differences().stream().map(Object::toString).toList();
     }
+
+    /**
+     * A violated invariant.
+     *
+     * @param invariant its id, such as {@code I2}
+     * @param what the violation, with the refund's name
+     */
+    record Finding(String invariant, String what) {}
 }

@@ -6,13 +6,13 @@ import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What the ledger wrote down by itself about us, its client {@code refunds}. */
+/** Reads the ledger's own records of our application, which is its client {@code refunds}. */
 record LedgerRecord(JdbcClient books) {
 
     private static final String MOVED =
             " op = 'REFUND' AND scope = 'refunds' AND (refunded_minor > 0 OR status = 'RETURNED')";
 
-    // An entry whose key was forgotten keeps its money and gets another name.
+    // When the ledger forgets a key, it keeps the entry under another tx_id.
     private static final String KEY =
             "IF(tx_id LIKE 'forgotten:%', SUBSTRING_INDEX(SUBSTRING_INDEX(tx_id, ':', 2), ':', -1), tx_id)";
 
@@ -23,9 +23,9 @@ record LedgerRecord(JdbcClient books) {
     /**
      * A refund that took money out of a debit.
      *
-     * @param key ours
-     * @param debit whose money it was
-     * @param standing what of it is still refunded; 0 once it has bounced
+     * @param key our provider key
+     * @param debit the refunded debit
+     * @param standing the amount that is still refunded; 0 after a return
      */
     record Moved(String key, String debit, long amount, String currency, long standing) {}
 
@@ -44,26 +44,26 @@ record LedgerRecord(JdbcClient books) {
                 .list();
     }
 
-    /** As if the pauses between its tries to tell us were over: after an outage they last for minutes. */
-    void triesToTellNow() {
+    /** Makes all webhook retries due now. After an outage their backoff lasts minutes. */
+    void retryWebhooksNow() {
         books.sql("UPDATE webhook_events SET next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at > UTC_TIMESTAMP(6)")
                 .update();
     }
 
-    /** How many events still wait to be told. */
-    long untold() {
+    /** The number of webhooks that wait for delivery. */
+    long undelivered() {
         return books.sql("SELECT COUNT(*) FROM webhook_events WHERE scope = 'refunds' AND next_try_at IS NOT NULL")
                 .query(Long.class)
                 .single();
     }
 
-    /** Corrects it where a fault kept all events so far from being sent: the ledger takes them for delivered. */
-    void toldNothing() {
+    /** Marks all webhooks as undelivered. The ledger counts those that a fault suppressed as delivered. */
+    void markAllUndelivered() {
         books.sql("UPDATE webhook_events SET delivered_at = NULL").update();
     }
 
-    /** How many of our orders for refunds arrived. Those of the last minutes: the ledger forgets the others. */
-    long ordersHeard() {
+    /** The number of our refund requests that arrived. Covers the last minutes only, because the ledger prunes its nonces. */
+    long refundRequests() {
         return books.sql("SELECT COUNT(*) FROM request_nonces WHERE client = 'refunds' AND path = '/ledger/v1/refunds'")
                 .query(Long.class)
                 .single();
@@ -76,7 +76,7 @@ record LedgerRecord(JdbcClient books) {
                 .sum();
     }
 
-    /** In how many seconds of the clock so many of our calls arrived, from few to many. */
+    /** A histogram, in ascending order: calls per clock second to the number of such seconds. */
     Map<Long, Long> secondsByCalls() {
         Map<Long, Long> seconds = new TreeMap<>();
         books.sql("SELECT COUNT(*) FROM request_nonces WHERE client = 'refunds' AND (path = '/ledger/v1/refunds'"

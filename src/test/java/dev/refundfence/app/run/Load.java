@@ -12,30 +12,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** Order services that ask for one refund after another. When an instance is away they ask the next one, as long as it takes. */
+/** Simulates callers that request one refund after another. If an instance is down they try the next, without limit. */
 final class Load implements AutoCloseable {
 
     private static final int CALLERS = 2;
     private static final int PAYMENTS = 20;
     private static final long CAPTURED = 1_000_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final long BETWEEN_REFUNDS = Duration.ofMillis(500).toNanos();
     private static final long BETWEEN_TRIES = Duration.ofMillis(200).toNanos();
 
     private final String name;
-    private final List<OrdersCaller> doors;
-    private final AtomicLong asked = new AtomicLong();
+    private final List<OrdersCaller> endpoints;
+    private final AtomicLong requested = new AtomicLong();
     private final ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     private volatile boolean stopped;
 
-    private Load(String name, List<OrdersCaller> doors) {
+    private Load(String name, List<OrdersCaller> endpoints) {
         this.name = name;
-        this.doors = doors;
+        this.endpoints = endpoints;
     }
 
-    /** Takes payments and begins. {@code name} is the start of all keys; {@code instances} are asked in turn. */
+    /** Creates the payments and starts the callers. {@code name} is the prefix of all keys; {@code instances} are used in turn. */
     static Load start(Stack stack, Shop shop, String name, List<Instance> instances) {
-        IntStream.range(0, PAYMENTS).forEach(i -> shop.takes(name + "-pay-" + i, CAPTURED, "TWD"));
+        IntStream.range(0, PAYMENTS).forEach(i -> shop.capture(name + "-pay-" + i, CAPTURED, "TWD"));
         Load load = new Load(
                 name,
                 instances.stream()
@@ -44,41 +44,40 @@ final class Load implements AutoCloseable {
                                 stack.client().scope(),
                                 stack.client().secret()))
                         .toList());
-        IntStream.range(0, CALLERS).forEach(i -> load.callers.execute(load::ask));
+        IntStream.range(0, CALLERS).forEach(i -> load.callers.execute(load::requestRefunds));
         return load;
     }
 
-    // Each waits for its answer: a machine that is slow is asked less.
-    private void ask() {
+    // Each caller waits for its response, so a slow machine gets less load.
+    private void requestRefunds() {
         while (!stopped) {
-            long number = asked.getAndIncrement();
-            for (long turn = number; !isTaken(turn, number); turn++) {
+            long number = requested.getAndIncrement();
+            for (long turn = number; !isAccepted(turn, number); turn++) {
                 LockSupport.parkNanos(BETWEEN_TRIES);
             }
             LockSupport.parkNanos(BETWEEN_REFUNDS);
         }
     }
 
-    private boolean isTaken(long turn, long number) {
-        OrdersCaller door = doors.get((int) (turn % doors.size()));
+    private boolean isAccepted(long turn, long number) {
+        OrdersCaller endpoint = endpoints.get((int) (turn % endpoints.size()));
         String refund = OrdersCaller.refundBody(name + "-pay-" + number % PAYMENTS, 1 + number % 1000, "TWD");
         try {
-            // An instance that stands still would keep its callers for as long, and there would be nothing to take
-            // over.
-            int status = OrdersCaller.send(door.signed("POST", "/v1/refunds", name + "-" + number, refund)
-                            .timeout(PATIENCE))
+            // Without a time-out, a suspended instance would block all callers, leaving no refunds to take over.
+            int status = OrdersCaller.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
+                            .timeout(REQUEST_TIMEOUT))
                     .status();
             return status == 200 || status == 201;
-        } catch (UncheckedIOException away) {
+        } catch (UncheckedIOException unreachable) {
             return false;
         }
     }
 
-    /** Asks for no more, and returns how many were accepted once all are. */
+    /** Stops making new refunds, waits until the started ones are accepted, and returns the total. */
     long stop() {
         stopped = true;
         callers.close();
-        return asked.get();
+        return requested.get();
     }
 
     @Override

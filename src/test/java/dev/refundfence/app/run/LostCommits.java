@@ -9,7 +9,7 @@ import dev.refundfence.store.operations.ServerIdentity;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The database after a failover that lost everything about one refund, although the provider has paid it. */
+/** Simulates a failover that lost every row of a refund that the provider has already paid. */
 record LostCommits(SchemaAccess schema) {
 
     private static final List<String> TABLES = List.of(
@@ -20,7 +20,7 @@ record LostCommits(SchemaAccess schema) {
             "payment_refunds",
             "outbox_events");
 
-    void of(String scope, String operationKey) {
+    void deleteRefund(String scope, String operationKey) {
         JdbcClient owner = JdbcClient.create(Invariants.asOwner(schema));
         long job = owner.sql("SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = ?")
                 .params(scope, operationKey)
@@ -36,15 +36,15 @@ record LostCommits(SchemaAccess schema) {
         owner.sql("DELETE FROM refund_jobs WHERE id = ?").param(job).update();
     }
 
-    /** An operator goes on with what there is. */
-    void areAccepted() {
+    /** An operator adopts the database as it is. */
+    void adopt() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
             new ServerIdentity(new Transactions(pool)).adopt(new ProviderControl.By("ann", "the replica was behind"));
         }
     }
 
-    /** As after thirty days. */
-    void areLongAgo() {
+    /** Moves the adoption 30 days into the past. */
+    void backdateAdoption() {
         JdbcClient.create(Invariants.asOwner(schema))
                 .sql("UPDATE database_identity SET adopted_at = adopted_at - INTERVAL 30 DAY")
                 .update();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One refund after another through the whole house: application and ledger as processes of their own, a real database and Temporal. */
+/** End-to-end refunds, with the application and the ledger as separate processes, a real database and Temporal. */
 @Tag("service")
 @Tag("shared-stack")
 class LostReplyIT {
@@ -43,12 +43,12 @@ class LostReplyIT {
 
     private static Stack stack;
     private static Shop shop;
-    private static Numbers numbers;
+    private static Metrics numbers;
 
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
-        numbers = Numbers.of(stack);
+        numbers = Metrics.of(stack);
         shop = Shop.at(stack, SCOPE);
     }
 
@@ -59,8 +59,8 @@ class LostReplyIT {
 
     @Test
     void a_refund_whose_reply_was_cut_is_looked_up_and_moves_money_once() throws TimeoutException {
-        shop.takes("pay-cut", 1500, "TWD");
-        shop.ledger().lies("cut-1", "cut_reply times=1");
+        shop.capture("pay-cut", 1500, "TWD");
+        shop.ledger().inject("cut-1", "cut_reply times=1");
 
         Acceptance answer = shop.refunds().request(order("cut-1", "pay-cut", 1500));
         RefundResult result = shop.refunds().await(SCOPE, "cut-1", PATIENCE);
@@ -68,19 +68,19 @@ class LostReplyIT {
         assertThat(answer).isInstanceOf(Acceptance.Accepted.class);
         assertThat(result.state()).isEqualTo("succeeded");
         assertThat(shop.attempts("cut-1")).containsExactly("send unknown", "reconcile succeeded");
-        assertThat(shop.movedAtTheLedger("pay-cut")).containsExactly(1500L);
+        assertThat(shop.movedAtLedger("pay-cut")).containsExactly(1500L);
         assertThat(shop.events("cut-1")).contains("refund.accepted", "refund.succeeded");
     }
 
     @Test
     void a_refund_asked_over_http_starts_eagerly() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        shop.takes("pay-lean", 100, "TWD");
-        shop.ledger().lies("lean-1", "webhook_never");
-        shop.comesToRest();
+        shop.capture("pay-lean", 100, "TWD");
+        shop.ledger().inject("lean-1", "webhook_never");
+        shop.awaitIdle();
 
         new OrdersCaller(stack.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE).refund("lean-1", "pay-lean", 100);
-        shop.awaitsState("lean-1", "succeeded");
+        shop.awaitState("lean-1", "succeeded");
 
         HistoryEvent start = shop.temporal
                 .fetchHistory("refund/" + SCOPE + "/lean-1")
@@ -92,8 +92,8 @@ class LostReplyIT {
 
     @Test
     void prometheus_reads_what_became_of_a_refund_and_whether_the_database_answers() throws TimeoutException {
-        shop.takes("pay-counted", 800, "TWD");
-        shop.ledger().lies("counted-1", "cut_reply times=1");
+        shop.capture("pay-counted", 800, "TWD");
+        shop.ledger().inject("counted-1", "cut_reply times=1");
         double closed = numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"");
 
         shop.refunds().request(order("counted-1", "pay-counted", 800));
@@ -110,14 +110,14 @@ class LostReplyIT {
 
     @Test
     void the_ledgers_webhook_about_a_lost_reply_is_kept_with_the_refunds_evidence() throws TimeoutException {
-        shop.takes("pay-told", 700, "TWD");
-        shop.ledger().lies("told-1", "cut_reply times=1");
+        shop.capture("pay-told", 700, "TWD");
+        shop.ledger().inject("told-1", "cut_reply times=1");
 
         shop.refunds().request(order("told-1", "pay-told", 700));
         assertThat(shop.refunds().await(SCOPE, "told-1", PATIENCE).state()).isEqualTo("succeeded");
 
-        shop.awaitsEvent("told-1");
-        assertThat(shop.movedAtTheLedger("pay-told")).containsExactly(700L);
+        shop.awaitEvent("told-1");
+        assertThat(shop.movedAtLedger("pay-told")).containsExactly(700L);
     }
 
     @Test
@@ -133,7 +133,7 @@ class LostReplyIT {
 
     @Test
     void the_same_order_again_is_the_same_refund_even_after_it_closed() throws TimeoutException {
-        shop.takes("pay-again", 900, "TWD");
+        shop.capture("pay-again", 900, "TWD");
         RefundClient refunds = shop.refunds();
         RefundOrder order = order("again-1", "pay-again", 400);
 
@@ -142,7 +142,7 @@ class LostReplyIT {
 
         assertThat(refunds.request(order)).isInstanceOf(Acceptance.AlreadyAccepted.class);
         assertThat(refunds.request(order("again-1", "pay-again", 401))).isInstanceOf(Acceptance.Conflict.class);
-        assertThat(shop.movedAtTheLedger("pay-again")).containsExactly(400L);
+        assertThat(shop.movedAtLedger("pay-again")).containsExactly(400L);
     }
 
     @Test
@@ -152,21 +152,21 @@ class LostReplyIT {
         assertThat(shop.refunds().register(new PaymentOrder(SCOPE, "pay-odd", "ledger", null, "no-slash", 900, "TWD")))
                 .as("nobody could refund it")
                 .isInstanceOf(Registration.Refused.class);
-        shop.letsSend(false);
+        shop.allowSends(false);
         try {
             shop.refunds().request(order("back-1", "pay-back", 900));
             assertThat(shop.refunds().cancel(SCOPE, "back-1")).isEqualTo(new Cancellation.Cancelled());
             assertThat(shop.refunds().await(SCOPE, "back-1", PATIENCE).state()).isEqualTo("cancelled");
             assertThat(shop.booked("back-1")).isEqualTo("0, reserved 0");
         } finally {
-            shop.letsSend(true);
+            shop.allowSends(true);
         }
         assertThat(shop.attempts("back-1")).isEmpty();
     }
 
     @Test
     void orders_that_are_wrong_in_themselves_are_refused_and_nothing_is_stored_or_sent() {
-        shop.takes("pay-wrong", 900, "TWD");
+        shop.capture("pay-wrong", 900, "TWD");
         List<RefundOrder> wrong = List.of(
                 order("wrong-1", "pay-wrong", 0),
                 order("wrong-2", "pay-wrong", -5),
@@ -187,18 +187,18 @@ class LostReplyIT {
                         RefusalCode.PAYMENT_UNKNOWN,
                         RefusalCode.IDEMPOTENCY_KEY_INVALID);
         assertThat(shop.storedRefunds("wrong")).isZero();
-        assertThat(shop.movedAtTheLedger("pay-wrong")).isEmpty();
+        assertThat(shop.movedAtLedger("pay-wrong")).isEmpty();
     }
 
     @Test
     void more_than_is_left_is_refused_and_stays_refused() {
-        shop.takes("pay-over", 900, "TWD");
+        shop.capture("pay-over", 900, "TWD");
         RefundOrder order = order("over-1", "pay-over", 901);
 
         assertThat(code(shop.refunds().request(order))).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
         assertThat(code(shop.refunds().request(order))).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
         assertThat(shop.state("over-1")).isEqualTo("failed");
-        assertThat(shop.movedAtTheLedger("pay-over")).isEmpty();
+        assertThat(shop.movedAtLedger("pay-over")).isEmpty();
     }
 
     private static RefusalCode code(Acceptance answer) {
@@ -216,7 +216,7 @@ class LostReplyIT {
         OrdersCaller http =
                 new OrdersCaller(stack.applicationUrl(), scope, stack.client().secret());
         try (Shop both = Shop.at(stack, scope)) {
-            both.takes("pay-both", 900, "TWD");
+            both.capture("pay-both", 900, "TWD");
             RefundOrder order = RefundOrder.of(scope, "both-1", "pay-both", 400, "TWD");
             AtomicInteger sent = new AtomicInteger();
             CyclicBarrier together = new CyclicBarrier(200);
@@ -242,7 +242,7 @@ class LostReplyIT {
             assertThat(counts.keySet()).isSubsetOf("Accepted", "HTTP 201", "AlreadyAccepted", "HTTP 200");
             assertThat(both.refunds().await(scope, "both-1", PATIENCE).state()).isEqualTo("succeeded");
             assertThat(both.storedRefunds("both-1")).isEqualTo(1);
-            assertThat(both.movedAtTheLedger("pay-both")).containsExactly(400L);
+            assertThat(both.movedAtLedger("pay-both")).containsExactly(400L);
         }
     }
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Refunds against a ledger that lies, through the whole house. Each ends with three counts that agree: what was asked, what the ledger's own
- * entries say has moved, and what our books say; or with a person who is told why.
+ * End-to-end refunds against a faulty ledger. Each ends either in review with a reason, or with three amounts that agree: the requested
+ * one, the one that moved at the ledger, and the one in our books.
  */
 @Tag("service")
 @Tag("shared-stack")
@@ -59,9 +59,9 @@ class LyingLedgerIT {
     @Test
     void a_refund_that_is_never_shown_and_whose_key_is_forgotten_goes_to_a_person_where_a_webhook_told_of_it() {
         asked("never-shown", "webhook_first", "cut_reply times=1", "hide", "forget_key");
-        shop.awaitsAttempt("never-shown", "reconcile not_found");
+        shop.awaitAttempt("never-shown", "reconcile not_found");
 
-        shop.wasSent("never-shown", "2 DAY");
+        shop.backdateFirstSend("never-shown", "2 DAY");
 
         isReviewed("never-shown", "outcome_unknown", "REFUND 1 x 1500");
         assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
@@ -142,9 +142,9 @@ class LyingLedgerIT {
     @Test
     void a_send_that_is_carried_out_after_it_was_sent_again_moves_nothing() {
         asked("slow", "delay_before ms=60000 times=1");
-        shop.awaitsAttempt("slow", "send succeeded");
+        shop.awaitAttempt("slow", "send succeeded");
 
-        shop.ledger().letsTheHeldUpRequestGoOn("slow");
+        shop.ledger().releaseDelayedRequest("slow");
 
         succeeds("slow");
         assertThat(shop.attempts("slow")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
@@ -153,10 +153,10 @@ class LyingLedgerIT {
     @Test
     void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
         asked("settled", "delay_before ms=60000 times=1");
-        shop.settles("misled-settled");
+        shop.settle("misled-settled");
 
         fails("settled", "already_settled");
-        shop.ledger().letsTheHeldUpRequestGoOn("settled");
+        shop.ledger().releaseDelayedRequest("settled");
 
         fails("settled", "already_settled");
         assertThat(shop.attempts("settled")).containsExactly("send unknown", "reconcile not_found", "send declined");
@@ -165,10 +165,10 @@ class LyingLedgerIT {
     @Test
     void a_refund_that_is_pending_for_a_while_is_no_success_before_it_is_one() {
         asked("pends", "pend");
-        shop.awaitsAttempt("pends", "reconcile pending");
+        shop.awaitAttempt("pends", "reconcile pending");
         assertThat(shop.booked("pends")).isEqualTo("0, reserved 1500");
 
-        shop.ledger().turns("pends", "ok");
+        shop.ledger().changeRefund("pends", "ok");
 
         succeeds("pends");
         assertThat(shop.attempts("pends")).startsWith("send pending", "reconcile pending");
@@ -177,9 +177,9 @@ class LyingLedgerIT {
     @Test
     void a_pending_refund_whose_reply_was_cut_and_that_fails_has_failed_and_moved_nothing() {
         asked("pends-cut", "webhook_never", "cut_reply times=1", "pend");
-        shop.awaitsAttempt("pends-cut", "reconcile pending");
+        shop.awaitAttempt("pends-cut", "reconcile pending");
 
-        shop.ledger().turns("pends-cut", "failed");
+        shop.ledger().changeRefund("pends-cut", "failed");
 
         fails("pends-cut", "failed");
         assertThat(shop.attempts("pends-cut")).startsWith("send unknown", "reconcile pending");
@@ -210,7 +210,7 @@ class LyingLedgerIT {
         succeeds("late");
         assertThat(shop.evidence("late")).containsExactly("lookup succeeded");
 
-        shop.awaitsEvent("late");
+        shop.awaitEvent("late");
 
         succeeds("late");
         assertThat(shop.events("late")).containsExactly("refund.accepted", "refund.succeeded");
@@ -230,9 +230,9 @@ class LyingLedgerIT {
         asked("bounces", "cut_reply times=1");
         succeeds("bounces");
 
-        shop.ledger().turns("bounces", "bounce");
+        shop.ledger().changeRefund("bounces", "bounce");
 
-        shop.awaitsState("bounces", "returned");
+        shop.awaitState("bounces", "returned");
         assertThat(shop.ledger().moved("bounces")).isEqualTo("BOUNCE 1 x 1500, REFUND 1 x 1500");
         assertThat(shop.booked("bounces")).isEqualTo("0, reserved 0");
         assertThat(shop.events("bounces")).endsWith("refund.succeeded", "refund.returned");
@@ -244,14 +244,14 @@ class LyingLedgerIT {
     void a_payment_whose_refund_bounced_can_be_refunded_again_by_another_operation() {
         asked("bounced", "webhook_first");
         succeeds("bounced");
-        shop.ledger().turns("bounced", "bounce");
-        shop.awaitsState("bounced", "returned");
+        shop.ledger().changeRefund("bounced", "bounce");
+        shop.awaitState("bounced", "returned");
 
         assertThat(shop.refunds().request(RefundOrder.of(SCOPE, "again", "misled-bounced", AMOUNT, "TWD")))
                 .isEqualTo(new Acceptance.Accepted());
 
         succeeds("again");
-        assertThat(shop.standing("bounced")).startsWith("returned");
+        assertThat(shop.stateAndReason("bounced")).startsWith("returned");
     }
 
     @Test
@@ -264,19 +264,19 @@ class LyingLedgerIT {
         assertThat(shop.events("reopened")).containsSubsequence("refund.manual_review", "refund.succeeded");
     }
 
-    /** A payment of {@link #AMOUNT}, and the refund of all of it, to which the ledger does this. */
+    /** Captures a payment of {@link #AMOUNT} and requests its full refund, with these ledger faults. */
     private static void asked(String key, String... faults) {
         askedOf("ledger", key, faults);
     }
 
     private static void askedOf(String provider, String key, String... faults) {
-        shop.takes(provider, "misled-" + key, AMOUNT, "TWD");
-        shop.ledger().lies(key, faults);
+        shop.capture(provider, "misled-" + key, AMOUNT, "TWD");
+        shop.ledger().inject(key, faults);
         assertThat(shop.refunds().request(RefundOrder.of(SCOPE, key, "misled-" + key, AMOUNT, "TWD")))
                 .isEqualTo(new Acceptance.Accepted());
     }
 
-    /** Asked, moved and booked are the same, once. */
+    /** Asserts that the requested amount moved once and is booked once. */
     private static void succeeds(String key) {
         ends(key, "succeeded");
         assertThat(shop.ledger().moved(key)).isEqualTo("REFUND 1 x 1500");
@@ -293,16 +293,16 @@ class LyingLedgerIT {
         try {
             shop.refunds().await(SCOPE, key, PATIENCE);
         } catch (TimeoutException open) {
-            throw new AssertionError(key + " is " + shop.standing(key) + " after " + shop.attempts(key), open);
+            throw new AssertionError(key + " is " + shop.stateAndReason(key) + " after " + shop.attempts(key), open);
         }
-        assertThat(shop.standing(key)).isEqualTo(standing);
+        assertThat(shop.stateAndReason(key)).isEqualTo(standing);
         assertThat(shop.differences()).isEmpty();
     }
 
-    /** A person must decide; until then what was asked stays promised, and nothing is booked. */
+    /** Asserts that the refund is in review, with its amount still reserved and nothing booked. */
     private static void isReviewed(String key, String reason, String moved) {
-        shop.awaitsState(key, "manual_review");
-        assertThat(shop.standing(key)).isEqualTo("manual_review " + reason);
+        shop.awaitState(key, "manual_review");
+        assertThat(shop.stateAndReason(key)).isEqualTo("manual_review " + reason);
         assertThat(shop.ledger().moved(key)).isEqualTo(moved);
         assertThat(shop.booked(key)).isEqualTo("0, reserved 1500");
         assertThat(shop.differences()).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an operator does on the command line, ours or Temporal's, seen from the refunds. */
+/** The effect of operators' commands, ours and Temporal's, on refunds. */
 @Tag("service")
 @Tag("shared-stack")
 class OperateIT {
@@ -23,14 +23,14 @@ class OperateIT {
     private static Stack stack;
     private static Shop shop;
     private static CommandFixture house;
-    private static Watch watch;
+    private static RefundProbe watch;
 
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
         shop = Shop.at(stack, stack.client().scope());
         house = new CommandFixture(SharedStack.HOME, stack.addresses());
-        watch = new Watch(stack);
+        watch = new RefundProbe(stack);
     }
 
     @AfterAll
@@ -42,7 +42,7 @@ class OperateIT {
 
     @Test
     void paused_refund_waits_gets_a_new_run_and_is_sent_after_the_resume() {
-        shop.takes("pay-held", 900, "TWD");
+        shop.capture("pay-held", 900, "TWD");
         assertThat(refunds("pause", "ledger", "--reason", "it moves house"))
                 .containsPattern("pause_reason +it moves house")
                 .endsWith("exit 0");
@@ -53,7 +53,7 @@ class OperateIT {
         } finally {
             assertThat(refunds("resume", "ledger", "--reason", "it has moved")).endsWith("exit 0");
         }
-        shop.awaitsState("held-1", "succeeded");
+        shop.awaitState("held-1", "succeeded");
         assertThat(shop.attempts("held-1")).containsExactly("send succeeded");
     }
 
@@ -61,31 +61,31 @@ class OperateIT {
     void budget_holds_at_once_for_what_waits() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         int many = 40;
-        shop.takes("pay-slow", many, "TWD");
+        shop.capture("pay-slow", many, "TWD");
         assertThat(refunds("budget", "ledger", 4, "--reason", "their new limit"))
                 .containsPattern("calls_per_second +4")
                 .endsWith("exit 0");
         try {
             IntStream.range(0, many).forEach(i -> shop.refunds().request(order("slow-" + i, "pay-slow", 1)));
-            IntStream.range(0, many).forEach(i -> shop.awaitsState("slow-" + i, "succeeded"));
+            IntStream.range(0, many).forEach(i -> shop.awaitState("slow-" + i, "succeeded"));
         } finally {
             assertThat(refunds("budget", "ledger", 100, "--reason", "it was a mistake"))
                     .endsWith("exit 0");
         }
-        // Nine seconds at that rate, after a burst; without it, less than two on a machine that does nothing else.
+        // Nine seconds at this rate after the burst; without the limit, under two on an idle machine.
         assertThat(shop.timeOfClaims("slow-")).isGreaterThan(Duration.ofSeconds(5));
     }
 
     @Test
     void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws TimeoutException {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        shop.takes("pay-waits", 900, "TWD");
-        shop.letsSend(false);
+        shop.capture("pay-waits", 900, "TWD");
+        shop.allowSends(false);
         try {
             shop.refunds().request(order("waits-1", "pay-waits", 900));
             assertThat(watch.reset("waits-1", "accept")).isTrue();
         } finally {
-            shop.letsSend(true);
+            shop.allowSends(true);
         }
         assertThat(end("waits-1")).isEqualTo("succeeded");
         assertThat(shop.attempts("waits-1")).containsExactly("send succeeded");
@@ -94,18 +94,18 @@ class OperateIT {
     @Test
     void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws TimeoutException {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        shop.takes("pay-sent", 1500, "TWD");
-        // The call is still open when the new run asks for it again, and the key would not stop a second one.
-        shop.ledger().lies("sent-1", "webhook_never", "delay_after ms=60000 times=1", "forget_key");
+        shop.capture("pay-sent", 1500, "TWD");
+        // The call is still open when the new run repeats it, and the key would not prevent a second refund.
+        shop.ledger().inject("sent-1", "webhook_never", "delay_after ms=60000 times=1", "forget_key");
         shop.refunds().request(order("sent-1", "pay-sent", 600));
 
-        shop.awaits("a reset to its send", "sent-1", () -> watch.reset("sent-1", "send"));
+        shop.await("a reset to its send", "sent-1", () -> watch.reset("sent-1", "send"));
 
         assertThat(end("sent-1")).isEqualTo("succeeded");
         assertThat(shop.ledger().moved("sent-1")).isEqualTo("REFUND 1 x 600");
     }
 
-    /** As an order service hears it, from whichever run is the newest. */
+    /** The final state as a caller sees it, from the newest run. */
     private static String end(String key) throws TimeoutException {
         return shop.refunds()
                 .await(stack.client().scope(), key, Duration.ofMinutes(1))

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The order service of the README, with a database of its own, dies at the worst moments and is started again. */
+/** The README's example order service, with its own database, is interrupted at critical points and restarted. */
 @Tag("service")
 @Tag("shared-stack")
 class OrderServiceIT {
@@ -60,18 +60,18 @@ class OrderServiceIT {
 
     @Test
     void a_refund_that_was_decided_right_before_a_crash_is_asked_for_by_the_next_start() throws Exception {
-        shop.takes("pay-decided", 1500, "TWD");
+        shop.capture("pay-decided", 1500, "TWD");
         decide("decided", "pay-decided", 600);
 
         askForAll();
 
         assertThat(outcome("decided")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtTheLedger("pay-decided")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("pay-decided")).containsExactly(600L);
     }
 
     @Test
     void a_refund_whose_answer_could_not_be_noted_is_asked_for_again_and_moves_money_once() throws Exception {
-        shop.takes("pay-unnoted", 1500, "TWD");
+        shop.capture("pay-unnoted", 1500, "TWD");
         decide("unnoted", "pay-unnoted", 600);
         try (Connection other = database();
                 Statement lock = other.createStatement()) {
@@ -85,7 +85,7 @@ class OrderServiceIT {
         askForAll();
 
         assertThat(outcome("unnoted")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtTheLedger("pay-unnoted")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("pay-unnoted")).containsExactly(600L);
     }
 
     @Test
@@ -94,7 +94,7 @@ class OrderServiceIT {
     void a_service_that_is_killed_half_way_and_started_again_pays_everybody_once() throws Exception {
         List<String> returns = IntStream.range(0, 12).mapToObj(n -> "many-" + n).toList();
         for (String each : returns) {
-            shop.takes("pay-" + each, 1500, "TWD");
+            shop.capture("pay-" + each, 1500, "TWD");
             decide(each, "pay-" + each, 600);
         }
 
@@ -108,31 +108,31 @@ class OrderServiceIT {
 
         for (String each : returns) {
             assertThat(outcome(each)).isEqualTo("accepted, succeeded");
-            assertThat(shop.movedAtTheLedger("pay-" + each)).containsExactly(600L);
+            assertThat(shop.movedAtLedger("pay-" + each)).containsExactly(600L);
         }
     }
 
     @Test
     void more_than_is_left_is_noted_as_refused() throws Exception {
-        shop.takes("pay-too-much", 1500, "TWD");
+        shop.capture("pay-too-much", 1500, "TWD");
         decide("over", "pay-too-much", 1501);
 
         askForAll();
 
         assertThat(outcome("over")).isEqualTo("exceeds_refundable, failed");
-        assertThat(shop.movedAtTheLedger("pay-too-much")).isEmpty();
+        assertThat(shop.movedAtLedger("pay-too-much")).isEmpty();
     }
 
     @Test
     void a_refund_of_a_payment_that_is_registered_late_is_asked_for_until_then() throws Exception {
         decide("early", "pay-early", 600);
         askForAll();
-        shop.takes("pay-early", 1500, "TWD");
+        shop.capture("pay-early", 1500, "TWD");
 
         askForAll();
 
         assertThat(outcome("early")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtTheLedger("pay-early")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("pay-early")).containsExactly(600L);
     }
 
     private static void decide(String returnId, String paymentId, long amountMinor) throws SQLException {
@@ -173,7 +173,7 @@ class OrderServiceIT {
         return pass.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
-    /** What the shop noted, and how the refund ended. */
+    /** The response that the shop recorded, and the refund's final state. */
     private static String outcome(String returnId) throws SQLException, TimeoutException {
         String key = "return-" + returnId;
         String state = shop.refunds().await(SCOPE, key, PATIENCE).state();

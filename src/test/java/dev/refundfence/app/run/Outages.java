@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the application stands on, killed and started again at the same address. */
+/** Kills Temporal or the database and restarts it at the same address. */
 final class Outages implements AutoCloseable {
 
     private static final Progress PROGRESS = Progress.to(System.out);
@@ -21,14 +21,14 @@ final class Outages implements AutoCloseable {
     private TemporalServer temporal;
     private DatabaseServer database;
 
-    /** {@code folder}: the stack's own. */
+    /** Takes over the servers of the stack in {@code folder}. */
     Outages(Stack stack, Path folder) {
         this.folder = folder;
         this.temporal = stack.temporal();
         this.database = stack.database();
     }
 
-    /** The server is killed, and the one that takes its place has never heard of any workflow. */
+    /** Kills Temporal and starts a new server that has no workflows. */
     void forgetWorkflows() {
         int port = port(temporal.address());
         kill(ProcessHandle.current()
@@ -42,7 +42,7 @@ final class Outages implements AutoCloseable {
                 TemporalServer.find(PROGRESS, new TemporalPlace(folder.resolve("temporal"), port, 0, Keeping.MEMORY));
     }
 
-    /** The server is killed in the middle of whatever it writes, and started again over the same files. */
+    /** Kills the database without warning and restarts it on the same files. */
     void killDatabase() {
         int port = port(database.where());
         try {
@@ -50,7 +50,7 @@ final class Outages implements AutoCloseable {
                     .strip();
             kill(ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
         } catch (IOException e) {
-            throw new UncheckedIOException("which process is the database?", e);
+            throw new UncheckedIOException("cannot read the database's pid file", e);
         }
         database.close();
         database = DatabaseServer.find(PROGRESS, new DatabasePlace(folder.resolve("database"), port, true));

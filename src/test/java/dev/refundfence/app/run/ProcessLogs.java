@@ -10,42 +10,42 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the application's processes wrote down of each step, with {@link #SETTING} set to {@code debug}. {@code folder}: the stack's. */
+/** Reads the step logs of the application's processes in the stack's {@code folder}. Needs {@link #SETTING} at {@code debug}. */
 record ProcessLogs(Path folder) {
 
     static final String SETTING = "LOGGING_LEVEL_DEV_REFUNDFENCE_ACTIVITY";
 
-    private static final Duration LAST_WORD = Duration.ofSeconds(20);
-    private static final long BETWEEN_LOOKS = Duration.ofMillis(100).toNanos();
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(20);
+    private static final long POLL_INTERVAL = Duration.ofMillis(100).toNanos();
 
     private static final Pattern WRITE =
             Pattern.compile("\"(complete|reschedule|fail|manualReview) answered .*SUPERSEDED");
     private static final Pattern CALL = Pattern.compile("\"(send|reconcile) answered .*(SUPERSEDED|already_begun)");
 
-    /** Writes of holders that were no longer the newest. */
+    /** The number of writes that were refused as superseded. */
     long blockedWrites() {
         return count(WRITE);
     }
 
-    /** Calls that were not let through because their claim was over, or a copy had called. */
+    /** The number of calls that were refused as superseded or already begun. */
     long refusedCalls() {
         return count(CALL);
     }
 
-    /** The same of one refund, whichever of the two it was. */
+    /** The number of refused writes and calls of one refund. */
     long blocked(String operationKey) {
         return count(Pattern.compile(" answered .*(SUPERSEDED|already_begun).*/" + operationKey + "\""));
     }
 
-    /** Returns once one more step of that kind ended than {@code before}; or not, after a while: one that broke off says nothing. */
+    /** Waits until the step has ended more than {@code before} times. Gives up silently, because an aborted step logs nothing. */
     void awaitEnd(String operationKey, String step, long before) {
-        long limit = System.nanoTime() + LAST_WORD.toNanos();
+        long limit = System.nanoTime() + LOG_TIMEOUT.toNanos();
         while (ended(operationKey, step) <= before && System.nanoTime() < limit) {
-            LockSupport.parkNanos(BETWEEN_LOOKS);
+            LockSupport.parkNanos(POLL_INTERVAL);
         }
     }
 
-    /** Steps of that refund that ended, whatever came of them. */
+    /** How often this step of the refund has ended, with any result. */
     long ended(String operationKey, String step) {
         return count(Pattern.compile("\"" + step + " (answered|met) .*/" + operationKey + "\""));
     }

@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
-/** What shops and operators have reported, against a running stack. */
+/** Cases that shops and operators have reported, reproduced on a running stack. */
 @Tag("service")
 @Tag("shared-stack")
 class RealCasesIT {
@@ -50,14 +50,14 @@ class RealCasesIT {
 
     @Test
     void refund_without_balance_waits_for_two_people_and_is_sent_until_stripe_forgets_its_refusal() {
-        STRIPE.refuses("pi_poor", NO_MONEY);
+        STRIPE.refuseNext("pi_poor", NO_MONEY);
         refund("poor", "eur", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
 
-        STRIPE.beforeAnswering("pi_poor", STRIPE::forgetsKeys);
+        STRIPE.beforeAnswering("pi_poor", STRIPE::forgetKeys);
         resolve("poor", "send_again", "", "send 15.00 EUR");
 
-        SHOP.awaitsState("poor", "succeeded");
+        SHOP.awaitState("poor", "succeeded");
         assertThat(SHOP.attempts("poor")).containsExactly("send declined", "send declined", "send succeeded");
         assertThat(STRIPE.moved("pi_poor")).containsExactly(1500L);
     }
@@ -73,14 +73,14 @@ class RealCasesIT {
                 + caller.get("/v1/refunds/thin").text("provider_refund_id") + "\"}}";
 
         tell(thin);
-        SHOP.awaits(
+        SHOP.await(
                 "the end of the look-up",
                 "thin",
                 () -> caller.get("/v1/refunds/thin/history").body().toString().contains("refuted"));
-        STRIPE.becomes("pi_thin", "failed");
+        STRIPE.setStatus("pi_thin", "failed");
         tell(thin.replace("evt_thin", "evt_thin_2"));
 
-        SHOP.awaitsState("thin", "returned");
+        SHOP.awaitState("thin", "returned");
         assertThat(caller.get("/v1/refunds/thin").text("bank_reference")).isEqualTo("7401");
         assertThat(caller.get("/v1/refunds?bank_reference=7401").body().findValuesAsString("operation_key"))
                 .containsExactly("thin");
@@ -109,15 +109,15 @@ class RealCasesIT {
     @Test
     void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws TimeoutException {
         assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
-        STRIPE.refuses("pi_button", NO_MONEY);
+        STRIPE.refuseNext("pi_button", NO_MONEY);
         refund("button", "eur", "manual_review");
         run("button").terminate("a mistake");
-        SHOP.awaits("a new run", "button", () -> run("button").describe().getCloseTime() == null);
+        SHOP.await("a new run", "button", () -> run("button").describe().getCloseTime() == null);
         WorkflowExecution cancelled = run("button").describe().getExecution();
 
         run("button").cancel();
 
-        SHOP.awaits(
+        SHOP.await(
                 "the refusal",
                 "button",
                 () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
@@ -147,7 +147,7 @@ class RealCasesIT {
                         .replace("}", ",\"reason\":\"for Miller\",\"metadata\":{\"name\":\"Miller\"}}"));
 
         for (String key : List.of("by-client", "by-http")) {
-            SHOP.awaitsState(key, "succeeded");
+            SHOP.awaitState(key, "succeeded");
             assertThat(SHOP.temporal
                             .fetchHistory("refund/cases/" + key)
                             .getHistory()
@@ -164,7 +164,7 @@ class RealCasesIT {
 
     @Test
     void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws TimeoutException {
-        STRIPE.refuses("pi_before", NO_MONEY);
+        STRIPE.refuseNext("pi_before", NO_MONEY);
         refund("before", "eur", "manual_review");
         owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
                 .update();
@@ -215,14 +215,14 @@ class RealCasesIT {
     }
 
     private static void takes(String payment, String currencyAtStripe) {
-        STRIPE.takes("pi_" + payment, 3000, currencyAtStripe);
-        SHOP.registers(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
+        STRIPE.capture("pi_" + payment, 3000, currencyAtStripe);
+        SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
     }
 
     private static void refund(String key, String currencyAtStripe, String until) {
         takes(key, currencyAtStripe);
         SHOP.refunds().request(RefundOrder.of(SCOPE, key, key, 1500, "EUR"));
-        SHOP.awaitsState(key, until);
+        SHOP.awaitState(key, until);
     }
 
     private static void resolve(String key, String resolution, String moreFields, String effect) {
@@ -249,7 +249,7 @@ class RealCasesIT {
     }
 
     private static void tell(String event) {
-        assertThat(StripeAccount.tells(STACK.applicationUrl(), event)).isEqualTo(204);
+        assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
     }
 
     private static WorkflowStub run(String key) {

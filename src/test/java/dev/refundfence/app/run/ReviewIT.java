@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** A refund that the rules cannot decide, from the review to its booking, by the command line and two people. */
+/** A refund goes from review to booking through the command line and two operators. */
 @Tag("service")
 @Tag("shared-stack")
 class ReviewIT {
@@ -48,10 +48,10 @@ class ReviewIT {
 
     @Test
     void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws TimeoutException {
-        shop.takes("pay-1", 1500, "TWD");
-        shop.ledger().lies("odd-1", "webhook_never", "wrong_amount by_minor=-500");
+        shop.capture("pay-1", 1500, "TWD");
+        shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500");
         shop.refunds().request(RefundOrder.of(SCOPE, "odd-1", "pay-1", 1500, "TWD"));
-        shop.awaitsState("odd-1", "manual_review");
+        shop.awaitState("odd-1", "manual_review");
 
         assertThat(refunds("review", "list")).contains("odd-1", "amount_mismatch", "1500");
         String shown = refunds("review", "show", "odd-1");
@@ -95,7 +95,7 @@ class ReviewIT {
     @Test
     void settlement_file_is_evidence_once_and_what_is_none_of_ours_is_an_orphan(@TempDir Path folder)
             throws TimeoutException, IOException {
-        shop.takes("pay-2", 900, "TWD");
+        shop.capture("pay-2", 900, "TWD");
         shop.refunds().request(RefundOrder.of(SCOPE, "even-1", "pay-2", 900, "TWD"));
         String id = shop.refunds().await(SCOPE, "even-1", Duration.ofMinutes(1)).providerRefundId();
         Path file = Files.writeString(

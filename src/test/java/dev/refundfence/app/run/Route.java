@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A way that a refund takes through the application, by what the ledger does to it. */
+/** A path that a refund takes through the application, determined by the ledger's behaviour. */
 enum Route {
     PLAIN,
     REPLY_LOST,
@@ -11,7 +11,7 @@ enum Route {
     REFUSED,
     ODD_AMOUNT;
 
-    /** The steps that are crashed on this way; the others are on an earlier one. */
+    /** The steps to crash on this route. Its other steps are covered by an earlier route. */
     List<String> steps() {
         return switch (this) {
             case PLAIN -> List.of("accept", "claim", "send", "complete");
@@ -21,7 +21,7 @@ enum Route {
         };
     }
 
-    /** What makes the ledger send a refund this way, as {@link LyingLedger#lies} takes it. */
+    /** The ledger faults that cause this route. */
     Stream<String> faults() {
         return switch (this) {
             case PLAIN, REFUSED -> Stream.of();

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One stack for all tests with the tag {@code shared-stack}; started at its first use, stopped with the JVM. A class that restarts a part of
- * it takes a late {@code @Order}.
+ * One stack for all tests tagged {@code shared-stack}; started on first use and stopped with the JVM. A class that restarts part of it
+ * needs a late {@code @Order}.
  */
 final class SharedStack {
     /** Where commands look for {@code .cache/stack}. */
@@ -27,10 +27,10 @@ final class SharedStack {
     /** The provider {@code stripe}. */
     static final StandInStripe STRIPE;
 
-    /** Gets the events of all refunds. */
+    /** Receives the events of all refunds. */
     static final Receiver RECEIVER;
 
-    /** A caller signs with this, followed by its scope. */
+    /** A caller's secret is this prefix followed by its scope. */
     static final String SECRET = "a-secret-of-32-letters-or-more-for-";
 
     static final Stack STACK;
@@ -60,7 +60,7 @@ final class SharedStack {
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
-                        // So that nobody waits for a refund that lost its run.
+                        // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "2s")
                         .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + RECEIVER.address())

@@ -34,17 +34,17 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestClient;
 
-/** An order service with its payments at the ledger, and eyes on both sets of books. */
+/** A test caller with payments at the ledger, and read access to our books and the ledger's. */
 final class Shop implements AutoCloseable {
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2);
 
     private final String scope;
     private final HikariDataSource pool;
     private final JdbcClient ours;
-    private final JdbcClient time;
+    private final JdbcClient updates;
     private final RestClient ledger;
     private final RestClient application;
     private final WorkflowServiceStubs stubs;
@@ -56,8 +56,8 @@ final class Shop implements AutoCloseable {
         SchemaAccess access = stack.applicationSchema();
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "shop", 2);
         ours = JdbcClient.create(pool);
-        // The pool commits nothing by itself.
-        time = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
+        // The pool has auto-commit off, so updates need their own connection.
+        updates = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
                 .baseUrl(stack.ledgerUrl())
                 .requestInterceptor(new SignedRequests(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
@@ -83,27 +83,27 @@ final class Shop implements AutoCloseable {
         return refunds;
     }
 
-    /** Takes a payment at the ledger and registers it with us. */
-    void takes(String payment, long capturedMinor, String currency) {
-        takes("ledger", payment, capturedMinor, currency);
+    /** Captures a payment at the ledger and registers it with the application. */
+    void capture(String payment, long capturedMinor, String currency) {
+        capture("ledger", payment, capturedMinor, currency);
     }
 
     /** {@code provider}: the name under which the application knows the ledger. */
-    void takes(String provider, String payment, long capturedMinor, String currency) {
-        takesAtTheLedger(payment, capturedMinor, currency);
-        registers(
+    void capture(String provider, String payment, long capturedMinor, String currency) {
+        captureAtLedger(payment, capturedMinor, currency);
+        register(
                 payment,
                 new Payment.At(provider, "default", "wallet-" + payment + "/" + payment),
                 new Money(capturedMinor, currency));
     }
 
-    /** Tells us of a payment that was taken somewhere. */
-    void registers(String payment, Payment.At where, Money captured) {
+    /** Registers a payment that was captured elsewhere. */
+    void register(String payment, Payment.At where, Money captured) {
         new Payments(new Transactions(pool)).register(new Payment(new Scope(scope), payment, where, captured));
     }
 
-    /** Takes a payment that we do not know of yet; it is {@code wallet-<payment>/<payment>} there. */
-    void takesAtTheLedger(String payment, long capturedMinor, String currency) {
+    /** Captures a payment without registering it. Its id at the ledger is {@code wallet-<payment>/<payment>}. */
+    void captureAtLedger(String payment, long capturedMinor, String currency) {
         post(
                 "/ledger/v1/wallets",
                 "none",
@@ -114,8 +114,8 @@ final class Shop implements AutoCloseable {
                 Map.of("account_id", "wallet-" + payment, "amount_minor", capturedMinor, "currency", currency));
     }
 
-    /** From now on the debit cannot be refunded any more. */
-    void settles(String payment) {
+    /** Settles the debit, after which it cannot be refunded. */
+    void settle(String payment) {
         post("/ledger/v1/settlements", "settles-" + payment, Map.of("ref_tx", payment));
     }
 
@@ -129,9 +129,9 @@ final class Shop implements AutoCloseable {
                 .toBodilessEntity();
     }
 
-    /** The ledger, to be made to lie about this shop's refunds. */
-    LyingLedger ledger() {
-        return new LyingLedger(scope, ledger);
+    /** Controls the ledger's faults for this shop's refunds. */
+    FaultyLedger ledger() {
+        return new FaultyLedger(scope, ledger);
     }
 
     /** Kind and outcome of each claim, oldest first. */
@@ -159,7 +159,7 @@ final class Shop implements AutoCloseable {
     }
 
     /** The state, with the reason of a review or of a failure. */
-    String standing(String operationKey) {
+    String stateAndReason(String operationKey) {
         return ours.sql("SELECT CONCAT_WS(' ', state, review_reason, failure_code) FROM refund_jobs"
                         + " WHERE scope = ? AND operation_key = ?")
                 .params(scope, operationKey)
@@ -167,41 +167,40 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** Returns once the refund is in that state, which it may leave again. */
-    void awaitsState(String operationKey, String state) {
-        awaits("state " + state, operationKey, () -> state(operationKey).equals(state));
+    /** Waits until the refund is in this state, which it may leave again. */
+    void awaitState(String operationKey, String state) {
+        await("state " + state, operationKey, () -> state(operationKey).equals(state));
     }
 
-    /** From now on, or until then, no refund is sent to the ledger. */
-    void letsSend(boolean sends) {
-        letsSendTo("ledger", sends);
+    /** Allows or pauses sends to the ledger. */
+    void allowSends(boolean sends) {
+        allowSendsTo("ledger", sends);
     }
 
-    void letsSendTo(String provider, boolean sends) {
-        time.sql("INSERT INTO provider_switches (provider, sends_paused, pause_reason, changed_by, changed_at)"
+    void allowSendsTo(String provider, boolean sends) {
+        updates.sql("INSERT INTO provider_switches (provider, sends_paused, pause_reason, changed_by, changed_at)"
                         + " VALUES (?, ?, 'the test says so', 'test', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE sends_paused = ?")
                 .params(provider, !sends, !sends)
                 .update();
     }
 
-    /** As if its first send had been begun so long ago; {@code ago}: as in INTERVAL. */
-    void wasSent(String operationKey, String ago) {
-        time.sql("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + ago
+    /** Moves the first send into the past; {@code ago} is an SQL interval. */
+    void backdateFirstSend(String operationKey, String ago) {
+        updates.sql("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + ago
                         + " WHERE scope = ? AND operation_key = ?")
                 .params(scope, operationKey)
                 .update();
     }
 
-    /** As if so much more time had passed for each event that has not arrived; {@code time}: as in INTERVAL. */
-    void eventsWaited(String time) {
-        this.time
-                .sql("UPDATE outbox_events SET next_try_at = next_try_at - INTERVAL " + time
+    /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
+    void backdateEvents(String time) {
+        updates.sql("UPDATE outbox_events SET next_try_at = next_try_at - INTERVAL " + time
                         + ", first_tried_at = first_tried_at - INTERVAL " + time + " WHERE next_try_at IS NOT NULL")
                 .update();
     }
 
-    /** What is booked of the refund with us, and what is still promised of its payment, in minor units: {@code 1500, reserved 0}. */
+    /** The refund's booked amount and its payment's reserved amount, in minor units: {@code 1500, reserved 0}. */
     String booked(String operationKey) {
         return ours.sql("SELECT CONCAT(COALESCE((SELECT SUM(r.amount_minor) FROM payment_refunds r"
                         + " WHERE r.job_id = j.id AND r.returned_at IS NULL), 0), ', reserved ', p.reserved_minor)"
@@ -212,12 +211,12 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** Where our books contradict themselves. */
+    /** The inconsistencies in our books. */
     List<BookDifference> differences() {
         return new BookAudit(new Transactions(pool)).differences();
     }
 
-    /** What was heard about the refund, in the order of storing, as {@code event succeeded}. */
+    /** The refund's observations in the order of storing, each as {@code event succeeded}. */
     List<String> evidence(String operationKey) {
         return ours.sql("SELECT CONCAT(o.kind, ' ', o.outcome) FROM provider_observations o JOIN refund_jobs j ON j.id"
                         + " = o.job_id WHERE j.scope = ? AND j.operation_key = ? ORDER BY o.id")
@@ -226,7 +225,7 @@ final class Shop implements AutoCloseable {
                 .list();
     }
 
-    /** From the first claim to the last of refunds whose keys begin so. */
+    /** The time from the first to the last claim of the refunds with this key prefix. */
     Duration timeOfClaims(String keyPrefix) {
         return Duration.ofMillis(
                 ours.sql("SELECT TIMESTAMPDIFF(MICROSECOND, MIN(a.claimed_at), MAX(a.claimed_at)) DIV 1000"
@@ -244,7 +243,7 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** How many refunds of this scope stand in that state. */
+    /** The number of this scope's refunds in this state. */
     long count(String state) {
         return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE scope = ? AND state = ?")
                 .params(scope, state)
@@ -253,7 +252,7 @@ final class Shop implements AutoCloseable {
     }
 
     /** What each refund of this payment's debit moved at the ledger. */
-    List<Long> movedAtTheLedger(String payment) {
+    List<Long> movedAtLedger(String payment) {
         Page page = ledger.get()
                 .uri("/ledger/v1/debits/{debit}/refunds", payment)
                 .retrieve()
@@ -261,13 +260,13 @@ final class Shop implements AutoCloseable {
         return page.items().stream().map(Item::refunded_minor).toList();
     }
 
-    /** Returns once no refund of anybody is under way. */
-    void comesToRest() {
-        runsOut("open refunds", this::open);
+    /** Waits until no refund of any scope is ready or running. */
+    void awaitIdle() {
+        awaitZero("open refunds", this::open);
     }
 
-    /** Returns once there are no more of them; how long that takes is the machine's business, as long as they get fewer. */
-    void runsOut(String what, LongSupplier count) {
+    /** Waits until the count is zero. Fails only if it stops falling, so that a slow machine does not fail the test. */
+    void awaitZero(String what, LongSupplier count) {
         long before = Long.MAX_VALUE;
         Instant limit = Instant.MAX;
         for (long left = count.getAsLong(); left > 0; left = count.getAsLong()) {
@@ -276,9 +275,9 @@ final class Shop implements AutoCloseable {
                 limit = Instant.now().plus(LONGEST_STANDSTILL);
             }
             assertThat(Instant.now())
-                    .as("%d %s, and they get no fewer", left, what)
+                    .as("%d %s, and the number is not falling", left, what)
                     .isBefore(limit);
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -298,8 +297,8 @@ final class Shop implements AutoCloseable {
         return ours.sql("SELECT COUNT(*) FROM " + from).query(Long.class).single();
     }
 
-    /** Claims that were taken over, and calls whose end nobody heard, as {@code shop/r-1 attempt 2 send unknown, taken_over}. */
-    List<String> troubles() {
+    /** Takeovers and calls with an unknown result, each as {@code shop/r-1 attempt 2 send unknown, taken_over}. */
+    List<String> irregularAttempts() {
         return ours.sql("SELECT CONCAT(j.scope, '/', j.operation_key, ' attempt ', a.attempt, ' ', a.kind, ' ',"
                         + " COALESCE(a.heard, 'nothing'), ', ', a.ended_as) FROM refund_attempts a"
                         + " JOIN refund_jobs j ON j.id = a.job_id WHERE a.ended_as = 'taken_over' OR a.heard = 'unknown'"
@@ -308,7 +307,7 @@ final class Shop implements AutoCloseable {
                 .list();
     }
 
-    /** How many refunds stand in which state, as {@code failed 2, succeeded 1}. */
+    /** The number of refunds per state, as {@code failed 2, succeeded 1}. */
     String states() {
         return String.join(
                 ", ",
@@ -323,39 +322,39 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** What claims were told after they had ended: kept, and obeyed by nobody. */
-    long lateReceipts() {
+    /** The number of replies that were stored after their claim had ended. */
+    long lateReplies() {
         return ours.sql("SELECT COUNT(*) FROM refund_attempts a JOIN provider_observations o ON o.job_id = a.job_id"
                         + " AND o.attempt = a.attempt AND o.heard_at > a.ended_at")
                 .query(Long.class)
                 .single();
     }
 
-    /** Returns once the provider's own word about this refund is stored. */
-    void awaitsEvent(String operationKey) {
-        awaits("an event", operationKey, () -> told(operationKey) > 0);
+    /** Waits until an unverified success webhook for this refund is stored. */
+    void awaitEvent(String operationKey) {
+        await("an event", operationKey, () -> successWebhooks(operationKey) > 0);
     }
 
-    /** Returns once a claim of the refund was for that and heard that, as {@code send unknown}. */
-    void awaitsAttempt(String operationKey, String attempt) {
-        awaits(attempt, operationKey, () -> attempts(operationKey).contains(attempt));
+    /** Waits for an attempt with this kind and result, such as {@code send unknown}. */
+    void awaitAttempt(String operationKey, String attempt) {
+        await(attempt, operationKey, () -> attempts(operationKey).contains(attempt));
     }
 
-    /** Returns once that is so; {@code what} it is, for people. */
-    void awaits(String what, String operationKey, BooleanSupplier isThere) {
+    /** Waits up to a minute for the condition; {@code what} names it in the failure message. */
+    void await(String what, String operationKey, BooleanSupplier condition) {
         Instant limit = Instant.now().plus(Duration.ofMinutes(1));
-        while (!isThere.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             assertThat(Instant.now())
                     .as(
                             "%s of %s, which is %s by %s",
-                            what, operationKey, standing(operationKey), attempts(operationKey))
+                            what, operationKey, stateAndReason(operationKey), attempts(operationKey))
                     .isBefore(limit);
-            // The two processes that make it so want the processors too.
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            // Sleep, to leave the processors to the application and the ledger.
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
-    private long told(String operationKey) {
+    private long successWebhooks(String operationKey) {
         return ours.sql("SELECT COUNT(*) FROM provider_observations o JOIN refund_jobs j ON j.id = o.job_id"
                         + " WHERE j.scope = ? AND j.operation_key = ? AND o.kind = 'event' AND o.outcome = 'succeeded'"
                         + " AND NOT o.verified")
@@ -364,14 +363,14 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** Those that belong to no refund: the ledger may tell of the shop's own refunds at any moment. */
+    /** Counts only unmatched observations, because webhooks for the shop's own refunds may arrive at any time. */
     long observationsOfNoRefund() {
         return ours.sql("SELECT COUNT(*) FROM provider_observations WHERE job_id IS NULL")
                 .query(Long.class)
                 .single();
     }
 
-    /** Sends the application a webhook that nobody signed; status and code of the answer. */
+    /** Sends the application a webhook with a forged signature; returns the response's status and code. */
     String webhook(String provider, String body) {
         return application
                 .post()
@@ -381,8 +380,8 @@ final class Shop implements AutoCloseable {
                 .header("webhook-signature", "v1,Zm9yZ2Vk")
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(body)
-                .exchange((request, answer) -> answer.getStatusCode().value() + " "
-                        + answer.bodyTo(Problem.class).code());
+                .exchange((request, response) -> response.getStatusCode().value() + " "
+                        + response.bodyTo(Problem.class).code());
     }
 
     record Problem(String code) {}

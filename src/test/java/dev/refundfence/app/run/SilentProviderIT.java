@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One process of the application with two providers, of which one answers nothing. */
+/** One application process with two providers, one of which never replies. */
 @Tag("service")
 @Tag("long")
 @Tag("stripe")
 class SilentProviderIT {
 
-    /** So many workflow tasks at once are all that Temporal's library lets a worker have that is not told its slots. */
+    /** The default limit of concurrent workflow tasks per worker in Temporal's SDK. */
     private static final int SILENT = 200;
 
     private static final int OTHERS = 20;
@@ -48,19 +48,19 @@ class SilentProviderIT {
     private Path folder;
 
     private StandInStripe stripe;
-    private Observer observer;
+    private PausePointServer observer;
     private Stack stack;
     private Shop shop;
 
     @BeforeEach
     void start() throws IOException {
         stripe = new StandInStripe();
-        observer = new Observer();
+        observer = new PausePointServer();
         stack = Stack.start(
                 Progress.to(System.out),
                 StripeAccount.at(stripe, StackPlan.passing(folder))
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()),
+                        .running(PausePointServer.program()),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
     }
@@ -76,25 +76,25 @@ class SilentProviderIT {
 
     @Test
     void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
-        stripe.takes("pi_silent", SILENT, "eur");
-        shop.registers("silent", new Payment.At("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
-        shop.takes("other", OTHERS, "EUR");
-        observer.judge(this::silence);
+        stripe.capture("pi_silent", SILENT, "eur");
+        shop.register("silent", new Payment.At("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
+        shop.capture("other", OTHERS, "EUR");
+        observer.respondWith(this::silence);
 
         asks("silent", SILENT);
         assertThat(hanging.await(2, TimeUnit.MINUTES)).as("all calls hang").isTrue();
         asks("other", OTHERS);
-        IntStream.range(0, OTHERS).forEach(i -> shop.awaitsState("other-" + i, "succeeded"));
+        IntStream.range(0, OTHERS).forEach(i -> shop.awaitState("other-" + i, "succeeded"));
         assertThat(stripe.moved("pi_silent")).isEmpty();
 
         speaks.countDown();
-        shop.comesToRest();
+        shop.awaitIdle();
         assertThat(shop.count("succeeded")).isEqualTo(SILENT + OTHERS);
         assertThat(stripe.moved("pi_silent")).hasSize(SILENT);
     }
 
-    /** Holds each call to the silent provider where its first byte would leave, for no time-out to end it. */
-    private String silence(Observer.Arrival arrival) throws InterruptedException {
+    /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */
+    private String silence(PausePointServer.Arrival arrival) throws InterruptedException {
         if (arrival.refund().contains("/silent-") && arrival.point().equals("CALL_LEAVING")) {
             hanging.countDown();
             speaks.await();

@@ -11,19 +11,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Refunds under load while processes of the application are killed and stalled, at a ledger that does its worst.
+ * Runs refunds under load against a faulty ledger while application processes are killed and stalled.
  *
- * @param killed one after the other, each while the one before it starts again
- * @param stalled again and again: what it does afterwards comes too late
+ * @param killed the instances that are killed in turn, each while the previous one restarts
+ * @param stalled the instance that is suspended repeatedly, so that its writes and calls come too late
  */
-record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance stalled) {
+record Soak(Stack stack, Shop shop, RefundProbe probe, List<Instance> killed, Instance stalled) {
 
     private static final Duration BETWEEN_KILLS = Duration.ofSeconds(20);
 
-    /** Two of them are long enough for others, once one is up, to end what a process held: Temporal must first miss each step that it handed to it. */
+    /** A stall lasts two kills, so that Temporal can time out the stalled steps and another instance can finish the refunds. */
     private static final int KILLS_PER_STALL = 3;
 
-    /** Enough to hand something to a process that does nothing. */
+    /** Long enough for Temporal to hand work to the suspended process. */
     private static final Duration UNTIL_LOST = Duration.ofSeconds(3);
 
     private static final int MOST_STARTS = 5;
@@ -31,34 +31,34 @@ record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance
     private static final Duration CALM = Duration.ofSeconds(8);
 
     /**
-     * What a run came to.
+     * The result of a run.
      *
-     * @param accepted refunds
-     * @param kills of processes of the application
-     * @param longestPause from a kill to the next, with what happens midway
-     * @param toQuiet from the last request until every refund was closed or in review
+     * @param accepted the number of accepted refunds
+     * @param kills the number of killed application processes
+     * @param longestPause the longest time between two kills, including the midway fault
+     * @param toQuiet the time from the last request until every refund was closed or in review
      */
     record Run(long accepted, int kills, Duration longestPause, Duration toQuiet) {}
 
-    /** {@code midway}: what else goes wrong, once. */
+    /** Runs the soak. {@code midway} is an additional fault that is injected once, half way through. */
     Run run(String name, Duration length, Runnable midway) {
-        shop.ledger().doesItsWorst();
-        // One before and one after what happens midway.
+        shop.ledger().injectRandomFaults();
+        // At least one kill before and one after the midway fault.
         int kills = (int) Math.max(2, length.dividedBy(BETWEEN_KILLS));
         Duration longestPause;
         long accepted;
         List<Instance> all = Stream.concat(killed.stream(), Stream.of(stalled)).toList();
         try (Load load = Load.start(stack, shop, name, all)) {
             longestPause = disturb(kills, midway);
-            shop.ledger().behaves();
-            // Refunds that are still to end or to bounce do so while others come.
+            shop.ledger().clearFaults();
+            // Keep the load up while pending refunds finish and returns arrive.
             LockSupport.parkNanos(CALM.toNanos());
             accepted = load.stop();
         }
         long since = System.nanoTime();
-        shop.comesToRest();
+        shop.awaitIdle();
         Duration toQuiet = Duration.ofNanos(System.nanoTime() - since);
-        awaitLastWord(stack, shop);
+        awaitWebhooksSettled(stack, shop);
         return new Run(accepted, kills, longestPause, toQuiet);
     }
 
@@ -71,12 +71,12 @@ record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance
                 midway.run();
             }
             Instance victim = killed.get(turn % killed.size());
-            // Waits for its last start.
+            // Blocks until its previous start has finished.
             victim.kill();
             long now = System.nanoTime();
             longest = Math.max(longest, now - last);
             last = now;
-            // Nobody waits for this one, but who kills it the next time.
+            // Restarts in the background; only its next kill waits for this.
             starts.add(CompletableFuture.runAsync(
                     () -> restart(victim), start -> Thread.ofPlatform().start(start)));
             stall(turn % KILLS_PER_STALL);
@@ -87,16 +87,16 @@ record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance
         return Duration.ofNanos(longest);
     }
 
-    /** The ledger tells of a bounce when it gets through, and what it tells is looked up. */
-    static void awaitLastWord(Stack stack, Shop shop) {
+    /** Waits until the ledger has delivered all webhooks and the application has evaluated them. */
+    static void awaitWebhooksSettled(Stack stack, Shop shop) {
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
-        ledger.triesToTellNow();
-        shop.runsOut("events that the ledger has not told yet", ledger::untold);
-        shop.runsOut("refunds with unread evidence", shop::unread);
-        shop.comesToRest();
+        ledger.retryWebhooksNow();
+        shop.awaitZero("events that the ledger has not delivered yet", ledger::undelivered);
+        shop.awaitZero("refunds with unread evidence", shop::unread);
+        shop.awaitIdle();
     }
 
-    /** As whatever watches over processes in production: one that ends while it starts, because the database is away, starts anew. */
+    /** Like a production supervisor, retries a start that fails, for example because the database is down. */
     private static void restart(Instance victim) {
         for (int tries = 1; ; tries++) {
             try {
@@ -114,8 +114,8 @@ record Soak(Stack stack, Shop shop, Watch watch, List<Instance> killed, Instance
         if (turn == 0) {
             stalled.suspend();
             LockSupport.parkNanos(UNTIL_LOST.toNanos());
-            // With their runs alone the refunds would wait for the process, and no write of it would come too late.
-            watch.loseHolders();
+            // Otherwise the refunds would just wait for the process, and none of its writes would come too late.
+            probe.loseHolders();
         } else if (turn == KILLS_PER_STALL - 1) {
             LockSupport.parkNanos(UNTIL_LOST.toNanos());
             stalled.resume();

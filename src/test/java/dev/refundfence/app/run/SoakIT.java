@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Everything goes wrong at once, for {@code -Dsoak.seconds=360}. What the records say afterwards is printed and checked. The daily size has only the test with all faults together. */
+/**
+ * Combines all faults for {@code -Dsoak.seconds=360}, then prints and checks the records. The daily size runs only the test with all faults
+ * together.
+ */
 @Tag("service")
 @Tag("long")
 @Tag("soak")
@@ -30,7 +33,7 @@ class SoakIT {
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double CALLS_PER_SECOND = 50;
 
-    /** Lease, sweep, the longest wait of the polling schedule that a minute of faults leads to, and a backoff. */
+    /** The sum of the lease, the sweep, the longest polling interval after a minute of faults, and a backoff. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =
@@ -39,17 +42,17 @@ class SoakIT {
     @TempDir
     private Path folder;
 
-    private Observer observer;
+    private PausePointServer observer;
     private Stack stack;
     private Shop shop;
-    private Watch watch;
+    private RefundProbe watch;
     private Outages outages;
     private Soak soak;
 
     @BeforeEach
     void start() {
-        observer = new Observer();
-        observer.judge(SoakIT::takesItsTime);
+        observer = new PausePointServer();
+        observer.respondWith(SoakIT::takesItsTime);
         stack = Stack.start(
                 Progress.to(System.out),
                 StackPlan.passing(folder)
@@ -59,7 +62,7 @@ class SoakIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(Observer.program()),
+                        .running(PausePointServer.program()),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         outages = new Outages(stack, folder);
@@ -67,12 +70,12 @@ class SoakIT {
         Instance stalled = stack.addApplication();
         killed.forEach(Instance::start);
         stalled.start();
-        watch = new Watch(stack);
+        watch = new RefundProbe(stack);
         soak = new Soak(stack, shop, watch, killed, stalled);
     }
 
-    /** As a database that is slow: so that there is always a step under way which a stall makes too late. */
-    private static String takesItsTime(Observer.Arrival arrival) {
+    /** Simulates a slow database, so that a stall always catches a step in progress. */
+    private static String takesItsTime(PausePointServer.Arrival arrival) {
         if (arrival.point().equals("TRANSACTION_OPEN") && SLOW.contains(arrival.step())) {
             LockSupport.parkNanos(SLOWLY.toNanos());
         }
@@ -128,13 +131,14 @@ class SoakIT {
         System.out.printf(
                 "takeovers %d, late receipts %d, blocked writes %d, refused calls %d, seconds to quiet %d%n",
                 shop.takeovers(),
-                shop.lateReceipts(),
+                shop.lateReplies(),
                 logs.blockedWrites(),
                 logs.refusedCalls(),
                 run.toQuiet().toSeconds());
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).broken(System.out)).isEmpty();
+        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+                .isEmpty();
         assertThat(run.toQuiet()).isLessThan(LONGEST_END);
-        assertThat(shop.takeovers() + shop.lateReceipts() + logs.blockedWrites() + logs.refusedCalls())
+        assertThat(shop.takeovers() + shop.lateReplies() + logs.blockedWrites() + logs.refusedCalls())
                 .as("a run in which no fence was needed proves nothing")
                 .isPositive();
     }

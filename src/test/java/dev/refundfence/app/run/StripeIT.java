@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StandInStripe;
-import dev.refundfence.app.stripe.StandInStripe.Trouble;
+import dev.refundfence.app.stripe.StandInStripe.Fault;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
 import dev.refundfence.services.Stack;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Refunds through the whole house to something that behaves as Stripe's documentation says. */
+/** End-to-end refunds against {@link StandInStripe}. */
 @Tag("service")
 @Tag("shared-stack")
 class StripeIT {
@@ -54,23 +54,23 @@ class StripeIT {
 
     @AfterEach
     void our_books_never_contradict_themselves() {
-        lost.areLongAgo();
+        lost.backdateAdoption();
         assertThat(shop.differences()).isEmpty();
     }
 
     @Test
     void whatever_goes_wrong_on_the_way_each_refund_is_paid_once() {
 
-        // A wrong amount waits for a person.
-        Trouble[] all = EnumSet.complementOf(EnumSet.of(Trouble.WRONG_AMOUNT)).toArray(Trouble[]::new);
-        // Each trouble once as the first and once as the second. Who is paired with whom changes from run to run.
+        // A wrong amount goes to review instead.
+        Fault[] all = EnumSet.complementOf(EnumSet.of(Fault.WRONG_AMOUNT)).toArray(Fault[]::new);
+        // Each fault occurs once first and once second. The pairing changes from run to run.
         int shift = Integer.getInteger("stripe.shift", new Random().nextInt(all.length));
         System.out.println("-Dstripe.shift=" + shift);
         List<String> keys =
                 IntStream.range(0, all.length).mapToObj(i -> "troubled" + i).toList();
         for (int i = 0; i < keys.size(); i++) {
             takes(keys.get(i));
-            stripe.has("pi_" + keys.get(i), all[i], all[(i + shift) % all.length]);
+            stripe.injectFaults("pi_" + keys.get(i), all[i], all[(i + shift) % all.length]);
             asks(keys.get(i));
         }
 
@@ -87,9 +87,9 @@ class StripeIT {
     @Test
     void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
         takes("resent");
-        stripe.has("pi_resent", Trouble.REPLY_IS_LOST);
-        stripe.hides("pi_resent", 1);
-        stripe.beforeAnswering("pi_resent", stripe::forgetsKeys);
+        stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
+        stripe.hideRefunds("pi_resent", 1);
+        stripe.beforeAnswering("pi_resent", stripe::forgetKeys);
         asks("resent");
 
         assertThat(end("resent")).isEqualTo(PAID_ONCE);
@@ -100,26 +100,26 @@ class StripeIT {
     @Test
     void more_than_is_left_on_a_resend_is_our_own_refund_too() {
         takes("most", AMOUNT + 500);
-        stripe.has("pi_most", Trouble.REPLY_IS_LOST);
-        stripe.hides("pi_most", 1);
-        stripe.beforeAnswering("pi_most", stripe::forgetsKeys);
+        stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
+        stripe.hideRefunds("pi_most", 1);
+        stripe.beforeAnswering("pi_most", stripe::forgetKeys);
         asks("most");
 
         assertThat(end("most")).isEqualTo(PAID_ONCE);
         assertThat(shop.attempts("most")).contains("send declined").endsWith("reconcile succeeded");
     }
 
-    /** The payment has room for a second one, and the key would not stop it any more. */
+    /** The payment would cover a second refund, and the forgotten key would not prevent one. */
     @Test
     void a_refund_that_the_database_lost_is_found_when_its_caller_asks_again() {
         takes("lost", 3 * AMOUNT);
         asks("lost");
         assertThat(end("lost")).isEqualTo(PAID_ONCE);
-        lost.of(scope, "lost");
-        stripe.forgetsKeys();
-        lost.areAccepted();
+        lost.deleteRefund(scope, "lost");
+        stripe.forgetKeys();
+        lost.adopt();
 
-        // By Temporal he would hear what it remembers.
+        // Over HTTP, because through Temporal the caller would get the remembered result.
         OrdersCaller caller =
                 new OrdersCaller(stack.applicationUrl(), scope, stack.client().secret());
         assertThat(caller.post("/v1/refunds", "lost", OrdersCaller.refundBody("pay-lost", AMOUNT, "EUR"))
@@ -133,7 +133,7 @@ class StripeIT {
     @Test
     void a_refusal_of_the_only_request_ends_the_refund() {
         takes("byhand");
-        stripe.isRefundedByHand("pi_byhand", 100);
+        stripe.refundByHand("pi_byhand", 100);
         asks("byhand");
 
         assertThat(end("byhand")).isEqualTo("failed amount_refused, moved [100], booked 0, reserved 0");
@@ -142,11 +142,12 @@ class StripeIT {
     @Test
     void a_key_that_grew_old_before_the_decision_is_not_used_again() {
         takes("old");
-        stripe.has("pi_old", Trouble.REQUEST_IS_LOST);
-        stripe.beforeAnswering("pi_old", () -> stripe.beforeAnswering("pi_old", () -> shop.wasSent("old", "1 DAY")));
+        stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
+        stripe.beforeAnswering(
+                "pi_old", () -> stripe.beforeAnswering("pi_old", () -> shop.backdateFirstSend("old", "1 DAY")));
         asks("old");
 
-        shop.awaitsState("old", "manual_review");
+        shop.awaitState("old", "manual_review");
         assertThat(standing("old")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
         assertThat(shop.attempts("old")).containsExactly("send unknown", "reconcile not_found");
     }
@@ -154,14 +155,14 @@ class StripeIT {
     @Test
     void a_key_that_grew_old_after_the_decision_is_not_used_again_either() {
         takes("older");
-        stripe.has("pi_older", Trouble.REQUEST_IS_LOST);
-        stripe.beforeAnswering("pi_older", () -> shop.letsSendTo("stripe", false));
+        stripe.injectFaults("pi_older", Fault.REQUEST_IS_LOST);
+        stripe.beforeAnswering("pi_older", () -> shop.allowSendsTo("stripe", false));
         asks("older");
-        shop.awaitsAttempt("older", "reconcile not_found");
-        shop.wasSent("older", "1 DAY");
-        shop.letsSendTo("stripe", true);
+        shop.awaitAttempt("older", "reconcile not_found");
+        shop.backdateFirstSend("older", "1 DAY");
+        shop.allowSendsTo("stripe", true);
 
-        shop.awaitsState("older", "manual_review");
+        shop.awaitState("older", "manual_review");
         assertThat(standing("older")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
         assertThat(shop.attempts("older")).doesNotContain("send succeeded");
     }
@@ -181,19 +182,19 @@ class StripeIT {
     @Test
     void an_older_event_does_not_undo_a_success_and_a_later_failure_does() {
         takes("bounced");
-        stripe.begins("pi_bounced", "pending");
+        stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");
-        shop.awaitsAttempt("bounced", "send pending");
+        shop.awaitAttempt("bounced", "send pending");
         String pending = stripe.event("evt_pending", "refund.created", "pi_bounced");
-        stripe.becomes("pi_bounced", "succeeded");
+        stripe.setStatus("pi_bounced", "succeeded");
         assertThat(end("bounced")).isEqualTo(PAID_ONCE);
 
         assertThat(post(pending)).isEqualTo(204);
         assertThat(shop.state("bounced")).isEqualTo("succeeded");
 
-        stripe.becomes("pi_bounced", "failed");
+        stripe.setStatus("pi_bounced", "failed");
         assertThat(tells("bounced", "evt_failed")).isEqualTo(204);
-        shop.awaitsState("bounced", "returned");
+        shop.awaitState("bounced", "returned");
         assertThat(standing("bounced")).isEqualTo("returned failed, moved [], booked 0, reserved 0");
     }
 
@@ -202,8 +203,8 @@ class StripeIT {
     }
 
     private static void takes(String key, long captured) {
-        stripe.takes("pi_" + key, captured, "eur");
-        shop.registers(
+        stripe.capture("pi_" + key, captured, "eur");
+        shop.register(
                 "pay-" + key, new Payment.At("stripe", StripeAccount.NAME, "pi_" + key), new Money(captured, "EUR"));
     }
 
@@ -212,7 +213,7 @@ class StripeIT {
                 .isEqualTo(new Acceptance.Accepted());
     }
 
-    /** How it stands when it has ended. */
+    /** Waits for the refund to close and returns its summary. */
     private static String end(String key) {
         try {
             shop.refunds().await(scope, key, PATIENCE);
@@ -223,7 +224,8 @@ class StripeIT {
     }
 
     private static String standing(String key) {
-        String standing = shop.standing(key) + ", moved " + stripe.moved("pi_" + key) + ", booked " + shop.booked(key);
+        String standing =
+                shop.stateAndReason(key) + ", moved " + stripe.moved("pi_" + key) + ", booked " + shop.booked(key);
         System.out.println(key + ": " + standing + " after " + shop.attempts(key) + ", told " + shop.evidence(key));
         return standing;
     }
@@ -233,6 +235,6 @@ class StripeIT {
     }
 
     private static int post(String event) {
-        return StripeAccount.tells(stack.applicationUrl(), event);
+        return StripeAccount.sendWebhook(stack.applicationUrl(), event);
     }
 }

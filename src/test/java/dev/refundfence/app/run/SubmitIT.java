@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A nightly job that ran twice, the first time not to its end: by the file of its refunds, down to what moved at the ledger. */
+/** A nightly job submits a file of refunds, is killed and runs again. The result is checked at the ledger. */
 @Tag("service")
 @Tag("long")
 @Tag("files")
@@ -66,7 +66,7 @@ class SubmitIT {
 
     @Test
     void huge_file_is_taken_in_twice_and_stored_once() throws Exception {
-        // It is about acceptance, which needs neither; and nobody is to work beside it.
+        // This tests acceptance only, which does not need Temporal; without it no worker competes for the machine.
         stack.temporal().close();
         Batch batch = new Batch(Integer.getInteger("submit.intake-lines", 75_000));
         int accepted = batch.lines() - batch.refused();
@@ -82,7 +82,7 @@ class SubmitIT {
     private void nightlyJobRunsTwice(Batch batch) throws Exception {
         int accepted = batch.lines() - batch.refused();
         IntStream.range(0, batch.payments())
-                .forEach(i -> shop.takesAtTheLedger(Batch.payment(i), Batch.CAPTURED, Batch.CURRENCY));
+                .forEach(i -> shop.captureAtLedger(Batch.payment(i), Batch.CAPTURED, Batch.CURRENCY));
         assertThat(refunds("submit", batch.writePayments(home.resolve("payments.csv"))))
                 .containsPattern("accepted +- +" + batch.payments())
                 .endsWith("exit 0");
@@ -130,13 +130,13 @@ class SubmitIT {
     /** How many refunds took money at the ledger. */
     private long moved(Batch batch) {
         return IntStream.range(0, batch.payments())
-                .mapToLong(i -> shop.movedAtTheLedger(Batch.payment(i)).stream()
+                .mapToLong(i -> shop.movedAtLedger(Batch.payment(i)).stream()
                         .filter(minor -> minor > 0)
                         .count())
                 .sum();
     }
 
-    /** Returns once there are so many; how long that takes is the machine's business, as long as it goes on. */
+    /** Waits until the count is reached. Fails only if it stops rising, so that a slow machine does not fail the test. */
     private static void awaits(long wanted, LongSupplier counted) {
         long before = -1;
         Instant limit = Instant.MAX;

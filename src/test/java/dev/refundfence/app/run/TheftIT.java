@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
-/** Somebody with the Temporal namespace, another caller's secret or an account on the machine, against a running stack. */
+/** Attacks on a running stack with access to the Temporal namespace, another caller's secret or an account on the machine. */
 @Tag("service")
 @Tag("shared-stack")
 class TheftIT {
@@ -60,7 +60,7 @@ class TheftIT {
 
     @Test
     void only_the_scopes_own_secret_registers_refunds_and_cancels() throws TimeoutException {
-        victim.takesAtTheLedger("loot-1", 1500, "TWD");
+        victim.captureAtLedger("loot-1", 1500, "TWD");
         PaymentOrder payment = payment("victim", "loot-1");
         RefundOrder order = RefundOrder.of("victim", "loot-1", "loot-1", 600, "TWD");
 
@@ -79,12 +79,12 @@ class TheftIT {
                         .await("victim", "loot-1", Duration.ofMinutes(1))
                         .state())
                 .isEqualTo("succeeded");
-        assertThat(victim.movedAtTheLedger("loot-1")).containsExactly(600L);
+        assertThat(victim.movedAtLedger("loot-1")).containsExactly(600L);
     }
 
     @Test
     void answer_that_was_planted_under_an_orders_hash_is_not_heard() {
-        victim.takes("loot-4", 1500, "TWD");
+        victim.capture("loot-4", 1500, "TWD");
         victim.refunds().request(RefundOrder.of("victim", "loot-4", "loot-4", 100, "TWD"));
         RefundOrder other = RefundOrder.of("victim", "loot-4", "loot-4", 999, "TWD");
         RefundRequest request = ((RefundOrders.Parsed) RefundOrders.parse(other)).request();
@@ -106,7 +106,7 @@ class TheftIT {
 
     @Test
     void stolen_secret_gets_no_payment_that_has_an_owner_and_of_others_only_its_limit() {
-        victim.takes("loot-2", 1500, "TWD");
+        victim.capture("loot-2", 1500, "TWD");
         assertThat(thief.register(payment("thief", "loot-2")))
                 .isInstanceOf(Registration.Conflict.class)
                 .asString()

@@ -22,20 +22,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refunds as Stripe's documentation says that they behave: answers stored under the key, errors included, until the key is forgotten; other
- * parameters under one key refused; lists with the newest first. It proves our reading of that documentation, and nothing about Stripe.
+ * A fake of Stripe's refund API, written from its documentation: replies, including errors, are stored under the key until it is forgotten;
+ * different parameters under one key are refused; lists are newest first. Tests against it check our reading of the documentation, not
+ * Stripe itself.
  */
 public final class StandInStripe implements AutoCloseable {
 
     /** What goes wrong with one request for a refund. */
-    public enum Trouble {
+    public enum Fault {
         REQUEST_IS_LOST,
         REPLY_IS_LOST,
-        /** After the refund was made; stored like any other answer. */
+        /** A 500 after the refund was made, stored under the key like any other reply. */
         ERROR_AFTER_THE_REFUND,
-        /** By a machine on the way, after the refund was made: nothing is stored of it. */
+        /** A proxy's 502 after the refund was made; it is not stored under the key. */
         BAD_GATEWAY,
-        /** One more than was refunded. */
+        /** The reply shows one minor unit more than was refunded. */
         WRONG_AMOUNT,
         TOO_MANY_REQUESTS,
         KEY_IN_USE
@@ -57,23 +58,23 @@ public final class StandInStripe implements AutoCloseable {
         }
     }
 
-    /** {@code status}: zero for none. */
-    private record Answer(int status, String body, boolean replayed) {
-        Answer(int status, String body) {
+    /** A reply; status 0 means that none is sent. */
+    private record Reply(int status, String body, boolean replayed) {
+        Reply(int status, String body) {
             this(status, body, false);
         }
     }
 
-    private record Stored(String form, Answer answer) {}
+    private record Stored(String form, Reply reply) {}
 
-    private static final Answer SILENCE = new Answer(0, "");
+    private static final Reply NO_REPLY = new Reply(0, "");
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Payment> payments = new HashMap<>();
     private final List<Refund> refunds = new ArrayList<>();
     private final Map<String, Stored> keys = new HashMap<>();
-    private final Map<String, Deque<Trouble>> troubles = new HashMap<>();
+    private final Map<String, Deque<Fault>> faults = new HashMap<>();
     private final Map<String, String> firstStatus = new HashMap<>();
     private final Map<String, String> refusals = new HashMap<>();
     private final Map<String, Integer> hidden = new HashMap<>();
@@ -91,68 +92,68 @@ public final class StandInStripe implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** {@code captured}: in Stripe's unit. */
-    public synchronized void takes(String payment, long captured, String currency) {
+    /** Adds a payment; {@code captured} is in Stripe's unit. */
+    public synchronized void capture(String payment, long captured, String currency) {
         payments.put(payment, new Payment(captured, currency));
     }
 
-    /** The next requests for refunds of that payment, one after the other, and after those that were said before. */
-    public synchronized void has(String payment, Trouble... next) {
-        troubles.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
+    /** Queues faults for this payment's next refund requests, one per request. */
+    public synchronized void injectFaults(String payment, Fault... next) {
+        faults.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
     }
 
-    /** Hears the payment of each request for a refund, before that is looked at. */
+    /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
     public void beforeRefunding(Consumer<String> listener) {
         beforeRefund = listener;
     }
 
-    /** Refunds of that payment begin so, and not as succeeded. */
-    public synchronized void begins(String payment, String status) {
+    /** New refunds of this payment start in this status instead of {@code succeeded}. */
+    public synchronized void setInitialStatus(String payment, String status) {
         firstStatus.put(payment, status);
     }
 
-    /** So many lists of that payment's refunds are empty. */
-    public synchronized void hides(String payment, int lists) {
+    /** The next {@code lists} listings of this payment's refunds are empty. */
+    public synchronized void hideRefunds(String payment, int lists) {
         hidden.put(payment, lists);
     }
 
-    /** Once, when a refund of that payment was asked for or looked for, and before that is answered. */
+    /** Runs the action once, just before the reply to the next refund request or listing for this payment. */
     public synchronized void beforeAnswering(String payment, Runnable action) {
         beforeReply.put(payment, action);
     }
 
     /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
-    public synchronized void refuses(String payment, String errorFields) {
+    public synchronized void refuseNext(String payment, String errorFields) {
         refusals.put(payment, errorFields);
     }
 
-    /** As after a day. */
-    public synchronized void forgetsKeys() {
+    /** Forgets all idempotency keys, as Stripe may after a day. */
+    public synchronized void forgetKeys() {
         keys.clear();
     }
 
-    /** The payment's refunds are so from now on. */
-    public synchronized void becomes(String payment, String status) {
+    /** Sets the status of all of this payment's refunds. */
+    public synchronized void setStatus(String payment, String status) {
         refunds.replaceAll(refund -> refund.payment().equals(payment) ? refund.as(status) : refund);
     }
 
-    /** What a person refunds in the dashboard. */
-    public synchronized void isRefundedByHand(String payment, long amount) {
+    /** Adds a refund as if it had been made in Stripe's dashboard. */
+    public synchronized void refundByHand(String payment, long amount) {
         refunds.add(new Refund("re_" + refunds.size(), payment, amount, "{}", "succeeded"));
     }
 
-    /** An event about the payment's last refund. {@code id}: the event's. */
+    /** The JSON of a Stripe event with this id about the payment's last refund. */
     public synchronized String event(String id, String type, String payment) {
         return "{\"id\":\"" + id + "\",\"object\":\"event\",\"type\":\"" + type + "\",\"data\":{\"object\":"
                 + json(of(payment).getLast()) + "}}";
     }
 
-    /** What each refund of that payment moved and did not bring back, in Stripe's unit. */
+    /** The amounts of this payment's refunds that are neither failed nor cancelled, in Stripe's unit. */
     public synchronized List<Long> moved(String payment) {
         return of(payment).stream().filter(Refund::moved).map(Refund::amount).toList();
     }
 
-    /** What each refund of that payment was to move, and did not or brought back. */
+    /** The amounts of this payment's failed or cancelled refunds, in Stripe's unit. */
     public synchronized List<Long> returned(String payment) {
         return of(payment).stream()
                 .filter(refund -> !refund.moved())
@@ -169,28 +170,28 @@ public final class StandInStripe implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            boolean asks = exchange.getRequestMethod().equals("POST");
+            boolean isPost = exchange.getRequestMethod().equals("POST");
             Map<String, String> fields =
-                    fields(asks ? body : exchange.getRequestURI().getRawQuery());
+                    fields(isPost ? body : exchange.getRequestURI().getRawQuery());
             String path = exchange.getRequestURI().getPath();
-            if (asks) {
+            if (isPost) {
                 beforeRefund.accept(fields.get("payment_intent"));
             }
-            Answer answer = asks
+            Reply reply = isPost
                     ? refund(exchange.getRequestHeaders().getFirst("Idempotency-Key"), body, fields)
                     : path.endsWith("/refunds") ? list(fields.get("payment_intent")) : one(path);
-            act(fields.get("payment_intent"));
-            if (answer.status() > 0) {
-                byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + answer.replayed());
-                exchange.sendResponseHeaders(answer.status(), bytes.length);
+            runBeforeReply(fields.get("payment_intent"));
+            if (reply.status() > 0) {
+                byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + reply.replayed());
+                exchange.sendResponseHeaders(reply.status(), bytes.length);
                 exchange.getResponseBody().write(bytes);
             }
         }
     }
 
-    // Without the lock: what is done may ask this server.
-    private void act(String payment) {
+    // Runs the action outside the lock, because it may call this server.
+    private void runBeforeReply(String payment) {
         Runnable action;
         synchronized (this) {
             action = beforeReply.remove(payment);
@@ -200,16 +201,16 @@ public final class StandInStripe implements AutoCloseable {
         }
     }
 
-    private synchronized Answer refund(String key, String form, Map<String, String> fields) {
+    private synchronized Reply refund(String key, String form, Map<String, String> fields) {
         String payment = fields.get("payment_intent");
-        Trouble trouble = troubles.getOrDefault(payment, new ArrayDeque<>()).poll();
-        if (trouble == Trouble.REQUEST_IS_LOST) {
-            return SILENCE;
+        Fault fault = faults.getOrDefault(payment, new ArrayDeque<>()).poll();
+        if (fault == Fault.REQUEST_IS_LOST) {
+            return NO_REPLY;
         }
-        if (trouble == Trouble.TOO_MANY_REQUESTS) {
+        if (fault == Fault.TOO_MANY_REQUESTS) {
             return error(429, "invalid_request_error", "\"code\":\"rate_limit\"");
         }
-        if (trouble == Trouble.KEY_IN_USE) {
+        if (fault == Fault.KEY_IN_USE) {
             return error(409, "idempotency_error", "\"code\":\"idempotency_key_in_use\"");
         }
         Stored stored = keys.get(key);
@@ -217,20 +218,20 @@ public final class StandInStripe implements AutoCloseable {
             return error(400, "idempotency_error", "\"param\":\"\"");
         }
         if (stored == null) {
-            Answer made = make(payment, Long.parseLong(fields.get("amount")), fields);
-            Answer told = trouble == Trouble.ERROR_AFTER_THE_REFUND ? error(500, "api_error", "\"param\":\"\"") : made;
-            stored = new Stored(form, told);
-            keys.put(key, new Stored(form, new Answer(told.status(), told.body(), true)));
+            Reply made = make(payment, Long.parseLong(fields.get("amount")), fields);
+            Reply first = fault == Fault.ERROR_AFTER_THE_REFUND ? error(500, "api_error", "\"param\":\"\"") : made;
+            stored = new Stored(form, first);
+            keys.put(key, new Stored(form, new Reply(first.status(), first.body(), true)));
         }
-        return switch (trouble) {
-            case REPLY_IS_LOST -> SILENCE;
-            case BAD_GATEWAY -> new Answer(502, "<html>Bad Gateway</html>");
-            case WRONG_AMOUNT -> new Answer(200, json(of(payment).getLast().plus(1)));
-            case null, default -> stored.answer();
+        return switch (fault) {
+            case REPLY_IS_LOST -> NO_REPLY;
+            case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
+            case WRONG_AMOUNT -> new Reply(200, json(of(payment).getLast().plus(1)));
+            case null, default -> stored.reply();
         };
     }
 
-    private Answer make(String payment, long amount, Map<String, String> fields) {
+    private Reply make(String payment, long amount, Map<String, String> fields) {
         String refusal = refusals.remove(payment);
         if (refusal != null) {
             return error(400, "invalid_request_error", refusal);
@@ -249,24 +250,24 @@ public final class StandInStripe implements AutoCloseable {
         Refund made = new Refund(
                 "re_" + refunds.size(), payment, amount, metadata, firstStatus.getOrDefault(payment, "succeeded"));
         refunds.add(made);
-        return new Answer(200, json(made));
+        return new Reply(200, json(made));
     }
 
-    private synchronized Answer one(String path) {
+    private synchronized Reply one(String path) {
         String id = path.substring(path.lastIndexOf('/') + 1);
         return refunds.stream()
                 .filter(refund -> refund.id().equals(id))
                 .findFirst()
-                .map(refund -> new Answer(200, json(refund)))
+                .map(refund -> new Reply(200, json(refund)))
                 .orElseGet(() -> error(404, "invalid_request_error", "\"code\":\"resource_missing\""));
     }
 
-    private synchronized Answer list(String payment) {
-        boolean hides = hidden.merge(payment, -1, Integer::sum) >= 0;
+    private synchronized Reply list(String payment) {
+        boolean hideRefunds = hidden.merge(payment, -1, Integer::sum) >= 0;
         List<String> newestFirst = new ArrayList<>(
-                hides ? List.of() : of(payment).stream().map(this::json).toList());
+                hideRefunds ? List.of() : of(payment).stream().map(this::json).toList());
         Collections.reverse(newestFirst);
-        return new Answer(
+        return new Reply(
                 200, "{\"object\":\"list\",\"has_more\":false,\"data\":[" + String.join(",", newestFirst) + "]}");
     }
 
@@ -283,8 +284,8 @@ public final class StandInStripe implements AutoCloseable {
                         refund.status());
     }
 
-    private static Answer error(int status, String type, String more) {
-        return new Answer(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
+    private static Reply error(int status, String type, String more) {
+        return new Reply(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
     }
 
     private static Map<String, String> fields(String form) {

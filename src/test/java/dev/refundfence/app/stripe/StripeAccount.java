@@ -19,7 +19,7 @@ public final class StripeAccount {
 
     private StripeAccount() {}
 
-    /** The same with that provider. The contract's patience is minutes, and here it is short; its promises stay as they are. */
+    /** Adds this provider to the plan, with the contract's waits shortened from minutes and its guarantees unchanged. */
     public static StackPlan at(StandInStripe stripe, StackPlan plan) {
         String settings = "REFUNDS_PROVIDERS_STRIPE_";
         return plan.with(settings + "TYPE", "stripe")
@@ -35,8 +35,8 @@ public final class StripeAccount {
                 .with(settings + "CONTRACT_POLLING", "500ms");
     }
 
-    /** Status of the answer to an event that is signed as Stripe signs, by hand and not by its library. */
-    public static int tells(String applicationUrl, String event) {
+    /** Sends a Stripe event and returns the HTTP status. It is signed by hand, independently of Stripe's library. */
+    public static int sendWebhook(String applicationUrl, String event) {
         long now = Instant.now().getEpochSecond();
         return RestClient.create(applicationUrl)
                 .post()

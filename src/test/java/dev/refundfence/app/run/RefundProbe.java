@@ -20,14 +20,14 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Looks at the refunds of one scope from outside while the database comes and goes, and takes away who works at them. */
-final class Watch implements AutoCloseable {
+/** Observes one scope's refunds across database outages, and removes their holders, runs and connections on request. */
+final class RefundProbe implements AutoCloseable {
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(3);
-    /** Waits for a lock, of half a minute each. */
-    private static final int LOCKED_AT_MOST = 4;
+    /** How often to retry after a lock time-out of half a minute. */
+    private static final int LOCK_RETRIES = 4;
 
-    private static final long BETWEEN_LOOKS = Duration.ofMillis(50).toNanos();
+    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private final String scope;
     private final JdbcClient owner;
@@ -35,10 +35,10 @@ final class Watch implements AutoCloseable {
     private final WorkflowServiceStubs stubs;
     private final WorkflowClient workflows;
 
-    Watch(Stack stack) {
+    RefundProbe(Stack stack) {
         SchemaAccess schema = stack.applicationSchema();
         scope = stack.client().scope();
-        // A connection for each question: none of them outlives a killed server.
+        // No pool, because pooled connections would not survive a killed server.
         owner = JdbcClient.create(Invariants.asOwner(schema));
         application = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -52,20 +52,20 @@ final class Watch implements AutoCloseable {
     }
 
     /**
-     * What became of a refund.
+     * A refund's state and history.
      *
-     * @param takeovers how often another took it over
-     * @param late how many claims told something after they had ended
+     * @param takeovers how often it was taken over
+     * @param late how many replies were stored after their claim had ended
      */
-    record Fate(String state, int takeovers, int late) {
+    record Status(String state, int takeovers, int late) {
 
         boolean isAtRest() {
             return !state.equals("ready") && !state.equals("running");
         }
     }
 
-    /** Empty while it is not stored, or nobody can tell. */
-    Optional<Fate> fate(String operationKey) {
+    /** Empty if the refund is not stored or the database is down. */
+    Optional<Status> status(String operationKey) {
         try {
             return owner.sql("SELECT j.state, (SELECT COUNT(*) FROM refund_transitions t WHERE t.job_id = j.id"
                             + " AND t.cause = 'taken_over'), (SELECT COUNT(*) FROM refund_attempts a"
@@ -73,37 +73,37 @@ final class Watch implements AutoCloseable {
                             + " AND o.heard_at > a.ended_at WHERE a.job_id = j.id)"
                             + " FROM refund_jobs j WHERE j.scope = ? AND j.operation_key = ?")
                     .params(scope, operationKey)
-                    .query((row, n) -> new Fate(row.getString(1), row.getInt(2), row.getInt(3)))
+                    .query((row, n) -> new Status(row.getString(1), row.getInt(2), row.getInt(3)))
                     .optional();
-        } catch (DataAccessException away) {
+        } catch (DataAccessException unavailable) {
             return Optional.empty();
         }
     }
 
-    /** Waits until the refund is closed or in review, and tells what stood there then: an event may move it on at once. */
-    Fate awaitRest(String operationKey) {
+    /** Waits until the refund is closed or in review and returns its status at that moment; a webhook may change it at once. */
+    Status awaitRest(String operationKey) {
         long limit = System.nanoTime() + UNTIL_REST.toNanos();
         while (true) {
-            Optional<Fate> fate = fate(operationKey);
-            if (fate.map(Fate::isAtRest).orElse(false)) {
-                return fate.get();
+            Optional<Status> status = status(operationKey);
+            if (status.map(Status::isAtRest).orElse(false)) {
+                return status.get();
             }
             if (System.nanoTime() > limit) {
-                throw new IllegalStateException(operationKey + " did not come to rest: " + fate);
+                throw new IllegalStateException(operationKey + " did not come to rest: " + status);
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS);
+            LockSupport.parkNanos(POLL_INTERVAL);
         }
     }
 
-    /** The workflow is gone and the lease is over, as if its machine had been away for long. Nothing happens to a refund that is not stored. */
+    /** Terminates the workflow and ends the lease, as after a long outage of its worker. Ignores a refund that is not stored. */
     void loseHolder(String operationKey) {
-        if (fate(operationKey).isPresent()) {
+        if (status(operationKey).isPresent()) {
             terminate(operationKey);
-            endLease(operationKey, LOCKED_AT_MOST);
+            endLease(operationKey, LOCK_RETRIES);
         }
     }
 
-    /** A process that stands still may hold the row, until the server gives its connection up. */
+    /** A suspended process may hold the row's lock until the server drops its connection. */
     private void endLease(String operationKey, int tries) {
         try {
             owner.sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE scope = ? AND operation_key = ?"
@@ -124,13 +124,13 @@ final class Watch implements AutoCloseable {
                     .newUntypedWorkflowStub("refund/" + scope + "/" + operationKey)
                     .terminate("the test wants another holder");
         } catch (WorkflowNotFoundException ended) {
-            // It was faster.
+            // The run has already ended.
         }
     }
 
     /**
-     * As {@code temporal workflow reset}: the run ends, and another goes on from the workflow task that ran {@code step}. Returns false, and
-     * does nothing, if it has not ended yet.
+     * Like {@code temporal workflow reset}: ends the run and starts another from the workflow task that ran {@code step}. Returns false and
+     * does nothing if that task has not completed yet.
      */
     boolean reset(String operationKey, String step) {
         String run = "refund/" + scope + "/" + operationKey;
@@ -159,7 +159,7 @@ final class Watch implements AutoCloseable {
                 .findFirst();
     }
 
-    /** The same for all refunds that somebody works at, but for those whose rows a process holds that stands still. */
+    /** Calls {@link #loseHolder} for every running refund, except those whose row is locked. */
     void loseHolders() {
         owner.sql("SELECT operation_key FROM refund_jobs WHERE scope = ? AND state = 'running' FOR UPDATE SKIP LOCKED")
                 .param(scope)
@@ -168,7 +168,7 @@ final class Watch implements AutoCloseable {
                 .forEach(this::loseHolder);
     }
 
-    /** All connections of the application, as by a network that drops them. */
+    /** Kills all of the application's database connections, as a network failure would. */
     void cutConnections() {
         application
                 .sql("SELECT id FROM information_schema.processlist WHERE id <> CONNECTION_ID()")
@@ -181,7 +181,7 @@ final class Watch implements AutoCloseable {
         try {
             application.sql("KILL " + connection).update();
         } catch (DataAccessException goneAlready) {
-            // Its owner gave it back between the two statements.
+            // The connection was closed between the two statements.
         }
     }
 

@@ -14,22 +14,22 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** The ledger's faults on request (docs/ledger.md), about the refunds of one scope, and its count of what really moved. */
-record LyingLedger(String scope, RestClient http) {
+/** Controls the ledger's injected faults (docs/ledger.md) for the refunds of one scope, and reads what really moved. */
+record FaultyLedger(String scope, RestClient http) {
 
-    /** Of each fault: with thirteen of them, every third refund meets one. */
-    private static final double NOW_AND_THEN = 0.03;
+    /** The probability of each fault. With thirteen of them, about every third refund meets one. */
+    private static final double RARELY = 0.03;
 
     private static final double OFTEN = 0.5;
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
-     * From now on the ledger does this to the refund, and nothing to others.
+     * Replaces the fault plan with these faults, for this refund only.
      *
      * @param faults each as {@code cut_reply times=1}
      */
-    void lies(String operationKey, String... faults) {
+    void inject(String operationKey, String... faults) {
         String key = keyOf(operationKey);
         call(
                 HttpMethod.PUT,
@@ -39,12 +39,12 @@ record LyingLedger(String scope, RestClient http) {
                         Stream.of(faults).map(fault -> fault(fault, key)).toList()));
     }
 
-    /** From now on the ledger does everything to everybody's refunds, now and then, but forgets no key: that it promised. */
-    void doesItsWorst() {
+    /** Enables random faults for all refunds. Keys are not forgotten, because that would break the ledger's contract. */
+    void injectRandomFaults() {
         Stream<Map<String, Object>> rare = Stream.of(
                         "answer_429 retry_after_s=1",
                         "cut_reply",
-                        // Later than the application waits.
+                        // Longer than the application's read time-out.
                         "delay_after ms=4000",
                         "answer_500",
                         "answer_502",
@@ -56,21 +56,21 @@ record LyingLedger(String scope, RestClient http) {
                         "webhook_late",
                         "cut_reply on=look_up",
                         "answer_500 on=look_up")
-                .map(line -> fault(line, NOW_AND_THEN));
-        // So that calls are under way whenever a process dies or stalls.
+                .map(line -> fault(line, RARELY));
+        // Keeps calls in flight whenever a process dies or stalls.
         Stream<Map<String, Object>> often = Stream.of(fault("delay_before ms=1500", OFTEN));
         call(HttpMethod.PUT, "", Map.of("faults", Stream.concat(rare, often).toList()));
     }
 
-    /** From now on it does what it promised. */
-    void behaves() {
+    /** Removes all faults. */
+    void clearFaults() {
         call(HttpMethod.PUT, "", Map.of("faults", List.of()));
     }
 
-    /** Lets go of a request about the refund that was held up, and returns when the ledger has carried it out. */
-    void letsTheHeldUpRequestGoOn(String operationKey) {
-        // Another plan ends the delay, and this fault counts the answers.
-        lies(operationKey, "delay_after ms=1");
+    /** Releases the refund's delayed request and waits until the ledger has executed it. */
+    void releaseDelayedRequest(String operationKey) {
+        // A new plan ends the delay, and this fault's counter shows when the request was executed.
+        inject(operationKey, "delay_after ms=1");
         while (http.get()
                         .uri("/ledger/_faults")
                         .retrieve()
@@ -79,12 +79,12 @@ record LyingLedger(String scope, RestClient http) {
                         .getFirst()
                         .struck()
                 == 0) {
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
-    /** {@code turn}: {@code ok} or {@code failed} of a pending refund, {@code bounce} of a booked one. */
-    void turns(String operationKey, String turn) {
+    /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code bounce} for a booked one. */
+    void changeRefund(String operationKey, String turn) {
         call(HttpMethod.POST, "/turns", Map.of("scope", "refunds", "tx_id", keyOf(operationKey), "turn", turn));
     }
 
@@ -102,7 +102,7 @@ record LyingLedger(String scope, RestClient http) {
                         .toList());
     }
 
-    /** The refund's name at the ledger. */
+    /** The refund's provider key. */
     String keyOf(String operationKey) {
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
         return ProviderKey.of(key, ProviderKey.MAX_LENGTH).value();

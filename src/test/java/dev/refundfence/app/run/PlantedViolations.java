@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Spoils the records of a run that went well, asks {@link Invariants} about them, and takes everything back. */
-final class Planted implements AutoCloseable {
+/** Tests {@link Invariants} itself: corrupts the records of a clean run, checks that this is detected, and rolls back. */
+final class PlantedViolations implements AutoCloseable {
 
     private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream());
 
@@ -22,7 +22,7 @@ final class Planted implements AutoCloseable {
     private final SingleConnectionDataSource ledger;
     private final Invariants invariants;
 
-    Planted(SchemaAccess schema, SchemaAccess ledgerSchema) {
+    PlantedViolations(SchemaAccess schema, SchemaAccess ledgerSchema) {
         refunds = open(schema);
         ledger = open(ledgerSchema);
         invariants = new Invariants(
@@ -32,7 +32,7 @@ final class Planted implements AutoCloseable {
                 CALLS_PER_SECOND);
     }
 
-    // Nothing is ever committed: who asks over the same connection sees what was planted.
+    // Nothing is committed. The checks use the same connection, so they see the uncommitted changes.
     private static SingleConnectionDataSource open(SchemaAccess schema) {
         SingleConnectionDataSource one =
                 new SingleConnectionDataSource(schema.url(), schema.migrationUser(), schema.migrationPassword(), true);
@@ -40,65 +40,70 @@ final class Planted implements AutoCloseable {
         return one;
     }
 
-    /** Fails if a fault is not found as what it is, or anything before one was planted. */
-    void areFound() {
-        assertThat(here()).isEmpty();
-        areFoundThere();
-        areFoundHere();
+    /** Fails if a planted violation is not detected, or if the records have one to begin with. */
+    void assertAllFound() {
+        assertThat(inOurTables()).isEmpty();
+        assertFoundInLedger();
+        assertFoundInOurTables();
     }
 
-    private void areFoundThere() {
-        assertThat(there("INSERT INTO wallet_tx SELECT scope, CONCAT('forgotten:', tx_id, ':1'), op, account_id,"
+    private void assertFoundInLedger() {
+        assertThat(inLedger("INSERT INTO wallet_tx SELECT scope, CONCAT('forgotten:', tx_id, ':1'), op, account_id,"
                         + " amount_minor, currency, request_hash, status, response, ref_tx, refunded_minor, settled_at,"
                         + " created_at, pending_minor FROM wallet_tx WHERE tx_id = @refund"))
                 .contains("I1");
-        assertThat(there("UPDATE wallet_tx SET refunded_minor = 0 WHERE tx_id = @refund"))
+        assertThat(inLedger("UPDATE wallet_tx SET refunded_minor = 0 WHERE tx_id = @refund"))
                 .contains("I4");
-        assertThat(there("INSERT INTO request_nonces (client, path, nonce) WITH RECURSIVE n (i) AS"
+        assertThat(inLedger("INSERT INTO request_nonces (client, path, nonce) WITH RECURSIVE n (i) AS"
                         + " (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 201)"
                         + " SELECT 'refunds', '/ledger/v1/refunds', CONCAT('planted-', i) FROM n"))
                 .contains("I7", "I8");
     }
 
-    private void areFoundHere() {
-        assertThat(here("DELETE FROM refund_attempts WHERE job_id = @job")).contains("I2");
-        assertThat(here("UPDATE refund_jobs SET attempt = attempt - 1 WHERE id = @job"))
+    private void assertFoundInOurTables() {
+        assertThat(inOurTables("DELETE FROM refund_attempts WHERE job_id = @job"))
                 .contains("I2");
-        assertThat(here("UPDATE refund_transitions SET attempt = 0 WHERE job_id = @job AND cause = 'completed'"))
+        assertThat(inOurTables("UPDATE refund_jobs SET attempt = attempt - 1 WHERE id = @job"))
+                .contains("I2");
+        assertThat(inOurTables("UPDATE refund_transitions SET attempt = 0 WHERE job_id = @job AND cause = 'completed'"))
                 .contains("I3");
-        assertThat(here("UPDATE refund_transitions SET cause = 'returned' WHERE job_id = @job AND cause = 'completed'"))
+        assertThat(inOurTables(
+                        "UPDATE refund_transitions SET cause = 'returned' WHERE job_id = @job AND cause = 'completed'"))
                 .contains("I3");
-        assertThat(here("DELETE FROM payment_refunds WHERE job_id = @job")).contains("I4");
-        assertThat(here("DELETE FROM provider_observations WHERE job_id = @job"))
+        assertThat(inOurTables("DELETE FROM payment_refunds WHERE job_id = @job"))
+                .contains("I4");
+        assertThat(inOurTables("DELETE FROM provider_observations WHERE job_id = @job"))
                 .contains("I5");
-        assertThat(here(
+        assertThat(inOurTables(
                         "UPDATE refund_attempts SET ended_as = 'taken_over' WHERE job_id = @job",
                         "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, worker)"
                                 + " SELECT job_id, attempt + 1, UUID(), 'send', UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), 'x'"
                                 + " FROM refund_attempts WHERE job_id = @job"))
                 .contains("I6");
-        assertThat(here("UPDATE refund_attempts SET called_at = claimed_at - INTERVAL 1 SECOND WHERE job_id = @job"))
+        assertThat(inOurTables(
+                        "UPDATE refund_attempts SET called_at = claimed_at - INTERVAL 1 SECOND WHERE job_id = @job"))
                 .contains("I7");
-        assertThat(here("UPDATE refund_jobs SET state = 'ready', closed_at = NULL WHERE id = @job"))
+        assertThat(inOurTables("UPDATE refund_jobs SET state = 'ready', closed_at = NULL WHERE id = @job"))
                 .contains("I9");
-        assertThat(here("UPDATE refund_transitions SET actor = '' WHERE job_id = @job AND cause = 'completed'"))
+        assertThat(inOurTables("UPDATE refund_transitions SET actor = '' WHERE job_id = @job AND cause = 'completed'"))
                 .contains("I11");
     }
 
-    /** The invariants that do not hold once the statements were run on our tables; {@code @job} is a refund that succeeded. */
-    private Set<String> here(String... statements) {
-        return broken(refunds, "SET @job = (SELECT MAX(id) FROM refund_jobs WHERE state = 'succeeded')", statements);
+    /** The invariants that are violated after running the statements on our tables; {@code @job} is a succeeded refund. */
+    private Set<String> inOurTables(String... statements) {
+        return violations(
+                refunds, "SET @job = (SELECT MAX(id) FROM refund_jobs WHERE state = 'succeeded')", statements);
     }
 
     /** The same for the ledger's tables; {@code @refund} is an entry that moved money. */
-    private Set<String> there(String... statements) {
-        return broken(
+    private Set<String> inLedger(String... statements) {
+        return violations(
                 ledger,
                 "SET @refund = (SELECT MAX(tx_id) FROM wallet_tx WHERE refunded_minor > 0 AND op = 'REFUND')",
                 statements);
     }
 
-    private Set<String> broken(SingleConnectionDataSource where, String first, String... statements) {
+    private Set<String> violations(SingleConnectionDataSource where, String first, String... statements) {
         JdbcClient sql = JdbcClient.create(where);
         sql.sql(first).update();
         for (String statement : statements) {
@@ -106,8 +111,9 @@ final class Planted implements AutoCloseable {
                 throw new IllegalStateException("nothing was planted by " + statement);
             }
         }
-        Set<String> found =
-                invariants.broken(NOWHERE).stream().map(Finding::invariant).collect(Collectors.toSet());
+        Set<String> found = invariants.violations(NOWHERE).stream()
+                .map(Invariants.Finding::invariant)
+                .collect(Collectors.toSet());
         rollBack();
         return found;
     }

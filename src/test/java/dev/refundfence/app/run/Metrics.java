@@ -4,14 +4,14 @@ import dev.refundfence.services.Stack;
 import java.util.Objects;
 import org.springframework.web.client.RestClient;
 
-/** The application's numbers, as Prometheus reads them. */
-record Numbers(RestClient application) {
+/** Reads the application's Prometheus metrics. */
+record Metrics(RestClient application) {
 
-    static Numbers of(Stack stack) {
-        return new Numbers(RestClient.create(stack.applicationManagementUrl()));
+    static Metrics of(Stack stack) {
+        return new Metrics(RestClient.create(stack.applicationManagementUrl()));
     }
 
-    /** The sum of all series that begin so, labels in the order of their names. */
+    /** The sum of all series with this prefix. Labels must be in alphabetical order. */
     double sum(String series) {
         String page = application.get().uri("/actuator/prometheus").retrieve().body(String.class);
         return Objects.requireNonNull(page)

@@ -4,35 +4,35 @@ import dev.refundfence.services.Instance;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The faults of {@link Cell.Kind}, made to happen while a thread is held at a place. */
-final class Faults {
+/** Injects a {@link Cell.Kind} of fault while a thread is held at a pause point. */
+final class FaultInjector {
 
-    private final Watch watch;
+    private final RefundProbe probe;
     private final Outages outages;
     private final ProcessLogs logs;
     private CompletableFuture<Void> repaired = CompletableFuture.completedFuture(null);
 
-    Faults(Watch watch, Outages outages, ProcessLogs logs) {
-        this.watch = watch;
+    FaultInjector(RefundProbe probe, Outages outages, ProcessLogs logs) {
+        this.probe = probe;
         this.outages = outages;
         this.logs = logs;
     }
 
     /**
-     * The thread that is held.
+     * The held thread.
      *
-     * @param operationKey of its refund
-     * @param place where it stands
-     * @param release lets it {@code go}, or makes it {@code throw}
+     * @param operationKey the key of its refund
+     * @param place where it is held
+     * @param release takes {@code go} to continue it or {@code throw} to make it fail
      */
     record Held(String operationKey, Cell.Place place, Consumer<String> release) {}
 
     /** Returns when the fault has happened and the thread was released. */
-    void happen(Cell.Kind kind, Instance victim, Held held) {
+    void inject(Cell.Kind kind, Instance victim, Held held) {
         switch (kind) {
             case EXCEPTION -> held.release().accept("throw");
             case CUT -> {
-                watch.cutConnections();
+                probe.cutConnections();
                 held.release().accept("go");
             }
             case KILL -> {
@@ -50,23 +50,23 @@ final class Faults {
 
     private void stall(Instance victim, Held held) {
         victim.suspend();
-        // It hears this when its process goes on.
+        // The thread reads this when its process resumes.
         held.release().accept("go");
-        // What is locked can be taken over when the server has given the connection up.
+        // A locked row can only be taken over after the server has dropped the connection.
         if (!held.place().isUnderLock()) {
-            watch.loseHolder(held.operationKey());
+            probe.loseHolder(held.operationKey());
         }
-        watch.awaitRest(held.operationKey());
+        probe.awaitRest(held.operationKey());
         repaired = CompletableFuture.runAsync(() -> {
             String step = held.place().step();
             long before = logs.ended(held.operationKey(), step);
             victim.resume();
-            // What it does now is what the cell is about.
+            // Wait for the late step, which is what this cell tests.
             logs.awaitEnd(held.operationKey(), step, before);
         });
     }
 
-    /** Returns when all that was stopped runs again. */
+    /** Waits until everything that was stopped runs again. */
     void awaitRepair() {
         repaired.join();
     }
