@@ -2,7 +2,7 @@ package dev.refundfence.ledger;
 
 import org.jspecify.annotations.Nullable;
 
-/** The ledger does not start like this: a promise would not hold. It says what is wrong and what to do. */
+/** The ledger refuses to start because a guarantee would not hold. Carries the fault, the fix and the exit status. */
 public final class StartRefused extends RuntimeException {
 
     static final String DATABASE = "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
@@ -14,8 +14,8 @@ public final class StartRefused extends RuntimeException {
             + " --spring.profiles.active=dev and write the plan as docs/ledger.md says.";
 
     /**
-     * A needed service is not there. It is not told to Spring, which would publish it in a context that is closed by then
-     * and print a second, longer failure.
+     * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a
+     * second failure.
      */
     static final int NO_SERVICE = 3;
 
@@ -39,7 +39,7 @@ public final class StartRefused extends RuntimeException {
         return new StartRefused("The ledger's settings are wrong: " + faults, SETTINGS, WRONG, null);
     }
 
-    /** {@code fault}: what is wrong with the fault plan, after its name. */
+    /** {@code fault} continues the sentence that starts with the setting's name. */
     public static StartRefused faultPlan(String fault) {
         return new StartRefused("ledger.faults.plan " + fault, FAULTS, WRONG, null);
     }

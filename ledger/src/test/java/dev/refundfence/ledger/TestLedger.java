@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** A ledger that runs in this JVM on a real server and ports of its own. Tests share it, each with a scope of its own. */
 public final class TestLedger implements Addressed, AutoCloseable {
 
-    /** Every test's caller signs with it: who may see what is decided by the scope. */
+    /** The secret of every test client; only the scope separates them. */
     public static final String SECRET = "the secret of all callers in tests";
 
     // More than any ledger has callers in tests. Spring's time to bind clients grows with the square of their number.
@@ -40,12 +40,12 @@ public final class TestLedger implements Addressed, AutoCloseable {
         this.context = context;
     }
 
-    /** The one on the server that is found here (real MySQL where there is one); with faults in the module ledger-faults. */
+    /** The shared ledger on the default server (real MySQL if available). */
     public static TestLedger shared() {
         return Shared.RUNNING;
     }
 
-    /** The one on the embedded MariaDB. */
+    /** The shared ledger on the embedded MariaDB. */
     public static TestLedger onMariaDb() {
         return OnMariaDb.RUNNING;
     }
@@ -73,7 +73,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return new Signer(scope, SigningSecret.of(SECRET));
     }
 
-    /** What a ledger on this schema needs to be told. */
+    /** The settings for a ledger on this schema. */
     static List<String> settings(SchemaAccess schema) {
         return List.of(
                 "--LEDGER_DB_URL=" + schema.url(),
@@ -106,7 +106,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return context.getBean(Book.class);
     }
 
-    /** Parts of Spring's own, to see how they were set up. */
+    /** The beans of a type, for checking the wiring. */
     public <T> Collection<T> beans(Class<T> type) {
         return context.getBeansOfType(type).values();
     }
@@ -144,7 +144,7 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return Integer.parseInt(setting(name));
     }
 
-    /** A session of the test's own, with an open transaction at READ COMMITTED, to hold locks and to look around with. */
+    /** A separate session at READ COMMITTED without autocommit, for holding locks and inspecting rows. */
     public Connection session() throws SQLException {
         Connection connection =
                 DriverManager.getConnection(schema.url(), schema.migrationUser(), schema.migrationPassword());

@@ -5,13 +5,12 @@ import org.springframework.http.MediaType;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** What Spring MVC does otherwise than by default. */
+/** Overrides of Spring MVC's defaults. */
 @Configuration
 class WebConfiguration implements WebMvcConfigurer {
 
     /**
-     * Answers are JSON whatever a client says it accepts. A 406 would come after the booking, and so tell a client that
-     * failed of money that moved.
+     * Responds with JSON regardless of the Accept header. A 406 would come after the booking, and report a failure although money moved.
      */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
