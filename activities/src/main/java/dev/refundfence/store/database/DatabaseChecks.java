@@ -20,8 +20,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the database, at start-up and through the application's own pool, whether it keeps the rules that the fence depends on: a proxy
- * or a server's default can break each of them in silence (docs/fencing.md, MySQL rules).
+ * Checks at start-up, through the application's own pool, the database settings that the fence depends on. A proxy or a
+ * server default can break each of them silently (docs/fencing.md, MySQL rules).
  */
 public final class DatabaseChecks {
 
@@ -35,16 +35,16 @@ public final class DatabaseChecks {
     private final Transactions transactions;
     private final DatabaseLogin login;
 
-    /** Both of the application's user; {@code transactions} over the pool that will be used. */
+    /** Both arguments must be for the application's user, and {@code transactions} must use the pool to be checked. */
     public DatabaseChecks(Transactions transactions, DatabaseLogin login) {
         this.transactions = transactions;
         this.login = login;
     }
 
     /**
-     * Looks at everything before it judges. Notes the server's identity if none is noted.
+     * Runs all checks, and records the server's identity if none is recorded.
      *
-     * @return what people should know though it is no fault, a line each; may be empty
+     * @return warnings for the operator, one line each; may be empty
      * @throws DatabaseRefusedException with all faults at once
      */
     public List<String> run() {
@@ -60,15 +60,15 @@ public final class DatabaseChecks {
         if (!faults.isEmpty()) {
             throw new DatabaseRefusedException(faults);
         }
-        return identityNotes();
+        return identityWarnings();
     }
 
-    /** Whether the user is denied changes to the log of evidence. One that is not owns the schema, and can migrate it. */
+    /** Whether the user is denied changes to the evidence log. If not, it owns the schema and can migrate it. */
     public boolean isRestricted() {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 
-    /** Whether the user can change what was ordered, as after an upgrade that broke off. */
+    /** Whether the user can change a payment's captured amount, as after an interrupted upgrade. */
     public boolean canChangeOrders() {
         return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.CAPTURED_MINOR, 1L).where(DSL.falseCondition()));
     }
@@ -102,8 +102,8 @@ public final class DatabaseChecks {
         }
     }
 
-    // A row of our own that is never committed: no table is sure to have one, and the count is asked with the same
-    // value twice.
+    // Updates a row to the value that it already has. The row is inserted here and never committed, because any table
+    // may be empty.
     private static boolean countsMatchedRows(DSLContext sql) {
         String probe = "?" + UUID.randomUUID().toString().substring(0, 30);
         sql.insertInto(PROVIDER_SWITCHES)
@@ -118,19 +118,19 @@ public final class DatabaseChecks {
         return rows == 1;
     }
 
-    private List<String> identityNotes() {
+    private List<String> identityWarnings() {
         String server = transactions.read(DatabaseChecks::serverUuid);
         if (server == null) {
             return List.of("the server has no server_uuid (MariaDB): a change of the server is not watched");
         }
-        String noted = noted(server);
-        return noted.equals(server)
+        String recorded = recorded(server);
+        return recorded.equals(server)
                 ? List.of()
-                : List.of("the server is not the one that these tables were first used on (" + noted + " then, "
+                : List.of("the server is not the one that these tables were first used on (" + recorded + " then, "
                         + server + " now): sends are paused until an operator resumes with --new-database");
     }
 
-    private String noted(String server) {
+    private String recorded(String server) {
         try {
             return transactions.write(sql -> {
                 sql.insertInto(DATABASE_IDENTITY)
@@ -140,25 +140,25 @@ public final class DatabaseChecks {
                         .execute();
                 return server;
             });
-        } catch (DuplicateKeyException notedBefore) {
+        } catch (DuplicateKeyException recordedBefore) {
             return transactions.read(sql -> sql.select(DATABASE_IDENTITY.SERVER_UUID)
                     .from(DATABASE_IDENTITY)
                     .fetchSingle(DATABASE_IDENTITY.SERVER_UUID));
         }
     }
 
-    /** The server's name for itself; null on MariaDB, which has no such variable. */
+    /** The server's UUID; null on MariaDB, which has none. */
     public static @Nullable String serverUuid(DSLContext sql) {
         Record row = sql.fetchOne(DSL.resultQuery("SHOW VARIABLES LIKE 'server_uuid'"));
         return row == null ? null : row.get(1, String.class);
     }
 
     /**
-     * What a session must be like.
+     * The session settings that the fence depends on.
      *
      * @param readOnly whether the server takes no writes
-     * @param isolation the isolation level, in the server's words
-     * @param zone the time zone, in the server's words
+     * @param isolation the isolation level, as the server names it
+     * @param zone the time zone, as the server names it
      * @param zoneOffset its distance from UTC in seconds
      * @param lockWait how many seconds a statement waits for a lock
      */
@@ -180,7 +180,7 @@ public final class DatabaseChecks {
                     session.get("lock_wait", Long.class));
         }
 
-        /** What breaks a rule, each with its fix. */
+        /** The wrong settings, each with its fix. */
         List<String> faults() {
             List<String> faults = new ArrayList<>();
             if (readOnly) {

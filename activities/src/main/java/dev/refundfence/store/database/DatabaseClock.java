@@ -11,8 +11,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one clock: the primary's, in UTC, to the microsecond. It is read by a statement that starts after the lock is held: in a locking
- * SELECT that waited, it is as old as the wait.
+ * The store's only clock: that of the primary, in UTC, in microseconds. Read it in a statement that starts after the
+ * lock is held, because a locking SELECT returns the time from before it waited.
  */
 public final class DatabaseClock {
 

@@ -1,11 +1,9 @@
 package dev.refundfence.store.database;
 
 /**
- * Where the tables are and who asks.
+ * The address of a database and the credentials for it.
  *
  * @param url JDBC address; its schema holds the tables
- * @param user the database user
- * @param password its password
  */
 public record DatabaseLogin(String url, String user, String password) {
 

@@ -8,24 +8,24 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes connection pools that keep the rules which the fence depends on (docs/fencing.md, MySQL rules). */
+/** Creates connection pools with the settings that the fence depends on (docs/fencing.md, MySQL rules). */
 public final class Databases {
 
     /** Seconds that a statement waits for a lock; {@link DatabaseChecks} refuses a session outside 1 to 3. */
     static final int LOCK_WAIT_SECONDS = 2;
 
     /**
-     * Seconds after which the server gives up a connection that says nothing, and with it the locks of a transaction that was open. Its own
-     * default is eight hours: a machine that lost its power between two statements would keep a refund, and its payment, for so long.
+     * Seconds after which the server closes an idle connection and releases its locks. With the default, a machine that
+     * loses power between two statements would keep a refund and its payment locked for eight hours.
      */
     static final int SILENCE_SECONDS = 60;
 
-    // So that a connection that merely has nothing to do is not given up.
-    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
+    // Keeps healthy idle connections open.
+    private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
-    /** These hold whatever the address says: a write's meaning or a lease's length hangs on each of them. */
-    private static final Map<String, String> ALWAYS = Map.of(
-            // Sessions in UTC, so that no time is shifted by anybody's zone.
+    /** These override the JDBC URL: the meaning of a write or the length of a lease depends on them. */
+    private static final Map<String, String> FORCED_SETTINGS = Map.of(
+            // Sessions in UTC, so that no time zone shifts a time.
             "connectionTimeZone",
             "UTC",
             "forceConnectionTimeZoneToSession",
@@ -37,13 +37,13 @@ public final class Databases {
             "false",
             "tinyInt1isBit",
             "true",
-            // Matched rows are counted: a repeated write that changes nothing still says that its fence held.
+            // Count matched rows, so that a repeated write that changes nothing still shows that its fence held.
             "useAffectedRows",
             "false",
             // Rewritten batches lose the counts of single statements.
             "rewriteBatchedStatements",
             "false",
-            // Else the driver asks the server before every write whether it may write, which the server says anyway.
+            // Otherwise the driver queries the read-only flag before every write.
             "readOnlyPropagatesToServer",
             "false",
             // A statement that was sent again by the driver could be applied twice.
@@ -52,9 +52,9 @@ public final class Databases {
             "allowMultiQueries",
             "false");
 
-    /** The address may name others. */
-    private static final Map<String, String> UNLESS_GIVEN = Map.of(
-            // Milliseconds; infinite by default. The read waits longer than a lock-wait time-out.
+    /** Defaults that the JDBC URL may override. */
+    private static final Map<String, String> DEFAULT_SETTINGS = Map.of(
+            // Milliseconds; infinite by default. The socket time-out must exceed the lock-wait time-out.
             "connectTimeout",
             "3000",
             "socketTimeout",
@@ -68,19 +68,19 @@ public final class Databases {
             "64",
             "prepStmtCacheSqlLimit",
             "4096",
-            // Else the driver builds a span for every statement, which nobody collects.
+            // Otherwise the driver builds an unused span for every statement.
             "openTelemetry",
             "DISABLED");
 
     private static final Duration BORROW_WITHIN = Duration.ofSeconds(5);
 
-    /** After a switchover the old server goes on answering, and refuses writes: only a new connection finds the one that takes them. */
-    private static final class Standby implements SQLExceptionOverride {
+    /** Evicts connections to a read-only server. After a switchover, only a new connection reaches the new primary. */
+    private static final class EvictReadOnly implements SQLExceptionOverride {
 
         // Server options, a read-only transaction, and read-only mode.
         private static final Set<Integer> TAKES_NO_WRITES = Set.of(1290, 1792, 1836);
 
-        // Hikari's own answer has the same short name.
+        // Qualified, because Hikari has its own type named Override.
         @java.lang.Override
         public Override adjudicate(SQLException e) {
             return TAKES_NO_WRITES.contains(e.getErrorCode()) ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
@@ -90,25 +90,31 @@ public final class Databases {
     private Databases() {}
 
     /**
-     * A pool; closing it is the caller's. It connects at once, so that a database that is not there is noticed here.
+     * Creates a pool, which the caller must close. Connects at once, so an unreachable database fails here.
      *
      * @param name for logs and metrics
-     * @param size the most connections that it opens
+     * @param size the maximum number of connections
      */
     public static HikariDataSource pool(DatabaseLogin login, String name, int size) {
         return new HikariDataSource(config(login, name, size));
     }
 
-    /** For requests that only read. {@code timeout}: two seconds or more, for a connection and a lock together. */
+    /**
+     * A pool for HTTP requests that only read. {@code timeout} covers getting a connection and a lock; at least two
+     * seconds.
+     */
     public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = forRequests(config(login, "read-requests", 5), timeout);
-        // No refused write tells these connections of a switchover, so they are replaced as often as Hikari allows.
+        // These connections never write, so they cannot detect a switchover. Replace them as often as Hikari allows.
         config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
         config.setKeepaliveTime(0);
         return new HikariDataSource(config);
     }
 
-    /** The same for requests that write. They also give up on a silent server, such as one whose COMMIT waits for a replica. */
+    /**
+     * A pool for HTTP requests that write. Also times out on a silent server, such as one whose COMMIT waits for a
+     * replica.
+     */
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = forRequests(config(login, "write-requests", 10), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
@@ -142,8 +148,8 @@ public final class Databases {
         config.setJdbcUrl(login.url());
         config.setUsername(login.user());
         config.setPassword(login.password());
-        ALWAYS.forEach(config::addDataSourceProperty);
-        UNLESS_GIVEN.forEach((setting, value) -> {
+        FORCED_SETTINGS.forEach(config::addDataSourceProperty);
+        DEFAULT_SETTINGS.forEach((setting, value) -> {
             if (!login.url().contains(setting + "=")) {
                 config.addDataSourceProperty(setting, value);
             }
@@ -151,8 +157,8 @@ public final class Databases {
         config.setAutoCommit(false);
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(session(LOCK_WAIT_SECONDS));
-        config.setExceptionOverride(new Standby());
-        config.setKeepaliveTime(SIGN_OF_LIFE.toMillis());
+        config.setExceptionOverride(new EvictReadOnly());
+        config.setKeepaliveTime(KEEPALIVE.toMillis());
         config.setMaximumPoolSize(size);
         config.setConnectionTimeout(BORROW_WITHIN.toMillis());
         return config;

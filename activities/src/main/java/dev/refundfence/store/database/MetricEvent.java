@@ -11,49 +11,49 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is told to whoever counts. An answer is told each time that it is given; what changed a refund is told once, when its COMMIT was
- * confirmed. While COMMITs get lost, some of the latter is missing.
+ * An event for the metrics. The result of a request is reported every time. A change is reported once, after its COMMIT
+ * is confirmed, so it is not counted if that confirmation is lost.
  */
 public sealed interface MetricEvent {
 
-    /** A refund was asked for, by whatever door. */
+    /** A caller requested a refund, over HTTP or through Temporal. */
     record RefundRequested(AcceptAnswer answer) implements MetricEvent {}
 
-    /** Somebody wanted to hold a refund. */
+    /** A worker tried to claim a refund. */
     record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
 
-    /** The holder of a claim wanted to begin its call. */
+    /** A holder tried to begin its call. */
     record CallRequested(BeginAnswer answer) implements MetricEvent {}
 
-    /** One exchange with that provider took place. */
+    /** A call to the provider was made. */
     record Called(String provider, NextAction kind, ProviderOutcome outcome) implements MetricEvent {}
 
-    /** The holder of a claim wanted to write. */
+    /** A holder tried to write. */
     record WriteRequested(WriteAnswer answer) implements MetricEvent {}
 
-    /** The reply to a call was stored whose hearer no longer holds the refund. */
+    /** A reply was stored after its claim had ended. */
     record LateReply() implements MetricEvent {}
 
-    /** A refund whose lease was over has a new holder. */
+    /** A claim took over an expired lease. */
     record TakenOver() implements MetricEvent {}
 
     /**
      * Evidence was stored.
      *
-     * @param kind by which door it came, as in {@code provider_observations.kind}
-     * @param matched whether it is of a refund that is known
+     * @param kind the value of {@code provider_observations.kind}
+     * @param matched whether it belongs to a known refund
      */
     record Observed(String kind, boolean matched) implements MetricEvent {}
 
     /**
-     * A refund moved to a state that others are told of. What acceptance refused never moved.
+     * A refund made a transition that has an outgoing event. Not reported for new refunds, accepted or refused.
      *
      * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock
      */
     record Moved(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
 
-    /** A refund was booked whose payment has given back more than was taken. */
+    /** A booking took a payment's refunds above its captured amount. */
     record Exceeded() implements MetricEvent {}
 
     /** The sweep started a run for a refund that had none. */

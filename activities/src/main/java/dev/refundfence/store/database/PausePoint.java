@@ -3,11 +3,11 @@ package dev.refundfence.store.database;
 import java.util.function.Consumer;
 
 /**
- * The places at which another process may get in between: a stalled thread, a killed worker, a lost connection. In production they do
- * nothing. A test arms them to hold a thread at exactly that place, so that a race is stepped and never won by a sleep. Thread-safe.
+ * The points at which a stall, a crash or a lost connection matters. They do nothing in production. Tests arm them to
+ * stop a thread exactly there, so that races are reproduced without sleeps. Thread-safe.
  */
 public enum PausePoint {
-    /** A connection is there and no statement was sent yet: what the caller decided on may be old from here on. */
+    /** The transaction has a connection and has sent no statement yet. */
     TRANSACTION_OPEN,
     /** The refund's row is locked and read. */
     ROW_LOCKED,
@@ -15,16 +15,16 @@ public enum PausePoint {
     BEFORE_COMMIT,
     /** The COMMIT is confirmed and the caller does not know it yet. */
     COMMITTED,
-    /** The provider call was let through, and the clock for its slack was not read again. */
+    /** Begin-call has allowed the call, and the time since then has not been checked yet. */
     CALL_BEGUN,
-    /** Everything was checked: the next thing is the request's first byte. */
+    /** All checks have passed; the request is sent next. */
     CALL_LEAVING,
-    /** The provider's answer is read and not stored. */
+    /** The provider's reply is read and not yet stored. */
     REPLY_HEARD;
 
     private static volatile Consumer<PausePoint> armed = PausePoint::pass;
 
-    /** Says that this thread is here. */
+    /** Runs the test's hook, if one is armed. */
     public void reach() {
         armed.accept(this);
     }
@@ -40,6 +40,6 @@ public enum PausePoint {
     }
 
     private static void pass(PausePoint point) {
-        // Nobody waits here.
+        // Not armed.
     }
 }

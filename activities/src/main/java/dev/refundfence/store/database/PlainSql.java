@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlainSql {
     private PlainSql() {}
 
-    /** Reads a result that stands on its first row. */
+    /** Reads a result set that is positioned on its first row. */
     public interface Rows<T> {
         /** May move on to further rows. */
         T read(ResultSet rows) throws SQLException;
@@ -51,7 +51,7 @@ public final class PlainSql {
         }
     }
 
-    /** Returns the new row's number. */
+    /** Returns the generated id. */
     public static long insert(DSLContext sql, String text, @Nullable Object... values) {
         try (PreparedStatement statement = connection(sql).prepareStatement(text, Statement.RETURN_GENERATED_KEYS)) {
             bind(statement, values).executeUpdate();
@@ -81,7 +81,7 @@ public final class PlainSql {
         return Stream.of(table.fields()).map(Field::getName).collect(Collectors.joining(", "));
     }
 
-    /** Returns {@code row} with the result's first columns. */
+    /** Fills {@code row} from the result's first columns and returns it. */
     public static <R extends TableRecord<R>> R fill(R row, ResultSet result) throws SQLException {
         for (int i = 0; i < row.size(); i++) {
             Object value = result.getObject(i + 1);

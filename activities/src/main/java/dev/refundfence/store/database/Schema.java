@@ -17,7 +17,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the tables, and gives the application's user its rights on them. */
+/** Creates the tables and grants the application's user its privileges. */
 public final class Schema {
 
     private static final String MIGRATIONS = "classpath:db/migration";
@@ -26,12 +26,12 @@ public final class Schema {
     private Schema() {}
 
     /**
-     * Brings the schema to this version and grants. Does nothing that is already done; two instances that start together wait for each
-     * other.
+     * Migrates the schema to this version and grants privileges. Idempotent; instances that start together wait for
+     * each other.
      *
-     * @param migrating may create tables, and pass its rights on
-     * @param applicationUser gets its rights table by table; null or the migrating user itself: nothing is granted, and the append-only
-     *     tables are not protected
+     * @param migrating a login that may create tables and grant privileges
+     * @param applicationUser gets privileges table by table. If null or the migrating user, nothing is granted and the
+     *     append-only tables are unprotected
      */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser) {
         migrate(migrating, applicationUser, List.of("%"));
@@ -54,8 +54,8 @@ public final class Schema {
         } catch (FlywayException failed) {
             if (Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
                     .anyMatch(SQLIntegrityConstraintViolationException.class::isInstance)) {
-                // A new unique key, always a migration's first statement, met old rows. Nothing changed,
-                // but Flyway's note of the failure would keep this version and the old one from starting.
+                // Existing rows violate a new unique key. That is always a migration's first statement, so nothing
+                // changed. Remove Flyway's record of the failure, which would keep both versions from starting.
                 migrations.repair();
             }
             throw failed;
@@ -78,7 +78,7 @@ public final class Schema {
         }
     }
 
-    /** The versions that this program knows, compared with those that the database has; only reads. */
+    /** For comparing this program's migrations with those in the database. */
     static Flyway known(DatabaseLogin login) {
         return flyway(login).locations(MIGRATIONS).load();
     }
@@ -86,9 +86,9 @@ public final class Schema {
     private static FluentConfiguration flyway(DatabaseLogin login) {
         return Flyway.configure()
                 .dataSource(login.url(), login.user(), login.password())
-                // A newer version than ours is foreign: its writers may have rules that we do not know.
+                // Reject a newer schema: it may have rules that this version does not know.
                 .ignoreMigrationPatterns(new String[0])
-                // Nobody drops these tables through a configuration mistake.
+                // A configuration mistake must not drop the tables.
                 .cleanDisabled(true);
     }
 

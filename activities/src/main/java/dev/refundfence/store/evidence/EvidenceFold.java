@@ -18,24 +18,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What all the evidence about a running refund amounts to. Pure. Statements are ranked by what they prove; when they were stored
- * means nothing, because replies, look-ups and events overtake each other, and an older status never undoes a proof:
+ * Combines all evidence about a running refund into one outcome. Pure. Replies, look-ups and webhooks arrive in any
+ * order, so observations are ranked by what they prove and not by when they were stored:
  *
  * <ol>
- *   <li>a success and a failure of the same refund: it came back, or somebody errs; which of them is the later one is not to be
- *       guessed, so a person must look ({@code Ambiguous}); two successes with different ids: money moved twice, likewise
- *   <li>a success: money moved as ordered, whatever else was said
- *   <li>a mismatch: money moved, or will, other than ordered
- *   <li>an ambiguous answer of this very exchange; an earlier one was a question, not a proof
- *   <li>a pending refund that is not the failed one: it may still move money
+ *   <li>a success and a failure of the same provider refund, or successes of two different ones: {@code Ambiguous},
+ *       for an operator to review
+ *   <li>a success: money moved as ordered
+ *   <li>a mismatch: money moved, or will move, other than ordered
+ *   <li>an ambiguous reply to the current call; an earlier one proves nothing
+ *   <li>a pending refund that is not known to have failed: it may still move money
  *   <li>a failure: our refund ended without moving money
- *   <li>a refusal of a send: that request moves nothing
- *   <li>what this exchange taught, where nothing above is known
+ *   <li>a declined send: that request moves nothing
+ *   <li>the outcome of the current call
  * </ol>
  *
- * <p>An unverified observation is a hint and never a proof, so it completes nothing and fails nothing. But a hint of money that
- * moves keeps refusals, not-sents and not-founds from being taken for the whole truth: they become {@code Unknown}, so that the next
- * step is a look-up. A verified failure needs no such doubt: it is what a look-up of the hint would have told.
+ * <p>An unverified observation is a hint: it never completes or fails a refund. But a hint that money moves turns
+ * declined, not-sent and not-found into {@code Unknown}, so that a look-up comes next. It does not weaken a verified
+ * failure, because a look-up would return that same failure.
  */
 public final class EvidenceFold {
 
@@ -45,7 +45,7 @@ public final class EvidenceFold {
 
     private EvidenceFold(List<Observation> observations, ProviderOutcome current) {
         this.current = current;
-        // The exchange of this claim was our own, with our own credentials: it needs no confirmation.
+        // This claim's own call needs no confirmation.
         this.proofs = Stream.concat(
                         Stream.of(current),
                         observations.stream().filter(Observation::verified).map(Observation::outcome))
@@ -60,7 +60,7 @@ public final class EvidenceFold {
      * The one outcome to decide on; the same for every order of {@code observations}.
      *
      * @param observations all that is stored about this refund
-     * @param current what the deciding claim's own exchange taught; may be among the observations too
+     * @param current the outcome of the deciding claim's own call; may also be among the observations
      */
     public static ProviderOutcome fold(List<Observation> observations, ProviderOutcome current) {
         return new EvidenceFold(observations, current).strongest();
@@ -76,12 +76,12 @@ public final class EvidenceFold {
     }
 
     private Optional<ProviderOutcome> success() {
-        SortedSet<String> done = idsOf(Succeeded.class);
-        if (done.isEmpty()) {
+        SortedSet<String> succeeded = idsOf(Succeeded.class);
+        if (succeeded.isEmpty()) {
             return Optional.empty();
         }
-        boolean contradicted = done.size() > 1 || idsOf(Failed.class).contains(done.first());
-        return Optional.of(contradicted ? new Ambiguous(List.copyOf(done)) : new Succeeded(done.first()));
+        boolean contradicted = succeeded.size() > 1 || idsOf(Failed.class).contains(succeeded.first());
+        return Optional.of(contradicted ? new Ambiguous(List.copyOf(succeeded)) : new Succeeded(succeeded.first()));
     }
 
     private Optional<ProviderOutcome> pending() {
@@ -91,17 +91,16 @@ public final class EvidenceFold {
         if (open.size() > 1) {
             return Optional.of(new Ambiguous(List.copyOf(open)));
         }
-        // Without an id it was said of our key; once a refund of our key is known to have failed, that is the one it
-        // was said of.
-        boolean isSaidOfAnother = open.isEmpty() && !failed.isEmpty();
-        return isSaidOfAnother ? Optional.empty() : pendingNamed(open);
+        // A pending status without an id refers to our key. If a refund with our key has failed, it meant that one.
+        boolean meansTheFailedOne = open.isEmpty() && !failed.isEmpty();
+        return meansTheFailedOne ? Optional.empty() : pendingNamed(open);
     }
 
     private Optional<ProviderOutcome> pendingNamed(SortedSet<String> open) {
         return proofs.stream()
                 .filter(Pending.class::isInstance)
                 .filter(pending -> open.isEmpty() || isNamedIn(open, pending))
-                // The newest reason is this exchange's own, if it told one; among older ones none is better.
+                // Prefer this call's reason, which is the newest.
                 .min(preferringCurrent());
     }
 
@@ -111,19 +110,19 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome withoutProofOfTheRefund() {
-        // A send that a person ordered after a temporary refusal is still owed if it did not leave.
-        ProviderOutcome told = any(Declined.class)
+        // An operator ordered another send after a temporary decline. If that send did not leave, it is still due.
+        ProviderOutcome outcome = any(Declined.class)
                 .filter(refusal -> !(current instanceof ProviderOutcome.NotSent)
                         || ((Declined) refusal).temporaryReason().isEmpty())
                 .orElse(current);
-        return hints.stream().anyMatch(EvidenceFold::speaksOfMoneyThatMoves) ? doubted(told) : told;
+        return hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves) ? doubted(outcome) : outcome;
     }
 
-    private static Unknown doubted(ProviderOutcome told) {
-        return told instanceof Unknown unknown ? unknown : new Unknown("unconfirmed_hint_against_" + told.word());
+    private static Unknown doubted(ProviderOutcome outcome) {
+        return outcome instanceof Unknown unknown ? unknown : new Unknown("unconfirmed_hint_against_" + outcome.word());
     }
 
-    private static boolean speaksOfMoneyThatMoves(ProviderOutcome hint) {
+    private static boolean suggestsMoneyMoves(ProviderOutcome hint) {
         return hint instanceof Succeeded || hint instanceof Pending || hint instanceof Mismatch;
     }
 
@@ -131,7 +130,7 @@ public final class EvidenceFold {
         return proofs.stream().filter(kind::isInstance).min(preferringCurrent());
     }
 
-    /** Any fixed order will do among equals, as long as it does not depend on the order of storing. */
+    /** Breaks ties in a fixed order that does not depend on the order of storing. */
     private Comparator<ProviderOutcome> preferringCurrent() {
         return Comparator.<ProviderOutcome, Boolean>comparing(outcome -> !outcome.equals(current))
                 .thenComparing(ProviderOutcome::toString);

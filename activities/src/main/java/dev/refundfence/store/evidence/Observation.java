@@ -5,14 +5,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stored fact about a refund.
+ * One stored row of evidence about a refund.
  *
- * @param id the row; grows in the order of storing, which means nothing
+ * @param id grows in the order of storing, which need not be the order of events
  * @param kind {@code send}, {@code lookup}, {@code event}, {@code resolution} or {@code settlement}
- * @param attempt the claim that heard it; null if none did
+ * @param attempt the attempt whose call got it; null if it is not a reply
  * @param outcome what it says
  * @param verified whether it is authentic and enough, by the contract, as proof
- * @param heardAt the database's time
+ * @param heardAt when it was stored, by the database's clock
  */
 public record Observation(
         long id, String kind, @Nullable Long attempt, ProviderOutcome outcome, boolean verified, Instant heardAt) {}

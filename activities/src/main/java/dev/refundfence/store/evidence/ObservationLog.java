@@ -14,23 +14,23 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log of what was heard. The application's database user can neither change nor delete a row. All methods work inside
+ * The append-only log of evidence. The application's database user cannot update or delete its rows. All methods run in
  * the caller's transaction.
  */
 public final class ObservationLog {
 
     private static final int STATUS_WORD_LENGTH = 64;
-    // Ours are shorter; a longer one is somebody else's, and kept as far as it goes.
+    // Our keys are shorter. A longer one belongs to another system and is truncated.
     private static final int PROVIDER_KEY_LENGTH = 64;
     private static final int REFUND_ID_LENGTH = 255;
 
     private ObservationLog() {}
 
-    /** Stores a fact and answers its id. A fact that was stored before is a duplicate key, MySQL's error 1062. */
-    public static long append(DSLContext sql, NewObservation what) {
-        NewObservation.Source source = what.source();
-        Reply heard = what.heard();
-        Money amount = heard.amount();
+    /** Stores an observation and returns its id. A repeat fails with a duplicate key (MySQL error 1062). */
+    public static long append(DSLContext sql, NewObservation observation) {
+        NewObservation.Source source = observation.source();
+        Reply reply = observation.reply();
+        Money amount = reply.amount();
         return PlainSql.insert(
                 sql,
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
@@ -42,22 +42,25 @@ public final class ObservationLog {
                 source.dedupKey(),
                 source.kind(),
                 source.verified(),
-                what.about().jobId(),
-                what.about().attempt(),
-                Bounded.orNull(what.about().providerKey(), PROVIDER_KEY_LENGTH),
-                what.outcome().word(),
-                refundId(what),
-                OutcomeColumns.detail(what.outcome()),
-                Bounded.text(heard.statusWord(), STATUS_WORD_LENGTH),
+                observation.about().jobId(),
+                observation.about().attempt(),
+                Bounded.orNull(observation.about().providerKey(), PROVIDER_KEY_LENGTH),
+                observation.outcome().word(),
+                refundId(observation),
+                OutcomeColumns.detail(observation.outcome()),
+                Bounded.text(reply.statusWord(), STATUS_WORD_LENGTH),
                 amount == null ? null : amount.minor(),
                 amount == null ? null : amount.currency(),
-                heard.bankReference(),
-                heard.payload());
+                reply.bankReference(),
+                reply.payload());
     }
 
-    /** A refund's observations, those matched later included. Two indexes, and no OR between them: with one the server reads the whole log. */
+    /**
+     * Selects a refund's observations, including those matched later. Uses UNION, because with OR the server scans the
+     * whole log.
+     */
     public static Condition isAbout(long jobId) {
-        Table<?> heard = DSL.select(PROVIDER_OBSERVATIONS.ID)
+        Table<?> ids = DSL.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(jobId))
                 .unionAll(DSL.select(OBSERVATION_MATCHES.OBSERVATION_ID)
@@ -65,14 +68,14 @@ public final class ObservationLog {
                         .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)))
                 .asTable("heard");
         return PROVIDER_OBSERVATIONS.ID.in(
-                DSL.select(heard.field(PROVIDER_OBSERVATIONS.ID)).from(heard));
+                DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }
 
-    private static @Nullable String refundId(NewObservation what) {
-        String named = what.outcome().namedRefundId();
-        String shown = what.about().providerRefundId() == null
-                ? what.heard().providerRefundId()
-                : what.about().providerRefundId();
+    private static @Nullable String refundId(NewObservation observation) {
+        String named = observation.outcome().namedRefundId();
+        String shown = observation.about().providerRefundId() == null
+                ? observation.reply().providerRefundId()
+                : observation.about().providerRefundId();
         return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
     }
 }

@@ -16,17 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outcome as three columns ({@code outcome}, {@code provider_refund_id}, {@code detail}) and back. A {@code NotSent} loses the wait
- * that the provider asked for: it lengthens one backoff and proves nothing.
+ * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id} and {@code detail}. The
+ * Retry-After of a {@code NotSent} is dropped: it affects one backoff and proves nothing.
  */
 public final class OutcomeColumns {
 
-    /** As long as the column. */
+    /** The length of the column. */
     static final int DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}
 
-    /** The outcome's words, cut to the column; null if it has none. */
+    /** The outcome's detail text, truncated to the column; null if it has none. */
     public static @Nullable String detail(ProviderOutcome outcome) {
         return switch (outcome) {
             case Succeeded s -> null;
@@ -43,17 +43,17 @@ public final class OutcomeColumns {
 
     /** The outcome of these columns. Throws {@link IllegalStateException} if they hold none. */
     public static ProviderOutcome outcome(String word, @Nullable String providerRefundId, @Nullable String detail) {
-        String words = detail == null ? "" : detail;
+        String text = detail == null ? "" : detail;
         return switch (word) {
             case "succeeded" -> new Succeeded(named(word, providerRefundId));
-            case "pending" -> new Pending(providerRefundId, words);
-            case "failed" -> new Failed(named(word, providerRefundId), words);
-            case "declined" -> new Declined(words);
-            case "not_sent" -> new NotSent(words);
-            case "not_found" -> new NotFound(words);
-            case "ambiguous" -> new Ambiguous(words.isEmpty() ? List.of() : List.of(words.split("\n", -1)));
-            case "mismatch" -> new Mismatch(words);
-            case "unknown" -> new Unknown(words);
+            case "pending" -> new Pending(providerRefundId, text);
+            case "failed" -> new Failed(named(word, providerRefundId), text);
+            case "declined" -> new Declined(text);
+            case "not_sent" -> new NotSent(text);
+            case "not_found" -> new NotFound(text);
+            case "ambiguous" -> new Ambiguous(text.isEmpty() ? List.of() : List.of(text.split("\n", -1)));
+            case "mismatch" -> new Mismatch(text);
+            case "unknown" -> new Unknown(text);
             default -> throw new IllegalStateException("provider_observations.outcome holds an unknown word: " + word);
         };
     }
@@ -69,7 +69,7 @@ public final class OutcomeColumns {
         return Bounded.text(text, DETAIL_LENGTH);
     }
 
-    // Whole ids only: half an id could be somebody else's.
+    // Whole ids only: a truncated id could be that of another refund.
     private static String join(List<String> candidates) {
         List<String> fitting = new ArrayList<>();
         int length = 0;

@@ -25,33 +25,35 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what providers tell by themselves, whenever it comes and whatever it is about. Evidence is never fenced. Thread-safe. */
+/**
+ * Stores providers' webhooks and settlement lines as evidence, whenever they arrive and even if they match no refund.
+ * Evidence is never fenced. Thread-safe.
+ */
 public final class EvidenceInbox {
 
-    /** What of an event's id still fits the column, with the account before it. */
+    /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
     private static final int LONGEST_ID = 100;
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public EvidenceInbox(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * Who tells.
+     * The provider account that evidence comes from.
      *
-     * @param provider its name here
-     * @param account the merchant account that it tells about
-     * @param isProof whether, by its contract, its word alone is proof; else it is a hint, to be looked up
+     * @param provider the provider's configured name
+     * @param account the merchant account
+     * @param isProof whether the contract accepts its webhooks as proof; otherwise they are hints, to be looked up
      */
     public record EvidenceSource(String provider, String account, boolean isProof) {}
 
-    /** What storing an event answers. */
+    /** The result of storing a webhook or settlement line. */
     public sealed interface InboxAnswer {
 
         /**
-         * Stored now, with the refund that it speaks of.
+         * Stored and matched to a refund.
          *
          * @param observationId the row
          * @param refund the refund
@@ -59,14 +61,14 @@ public final class EvidenceInbox {
          */
         record Matched(long observationId, RefundRequest refund, boolean wake) implements InboxAnswer {}
 
-        /** Stored now, and it speaks of no refund that is known. */
+        /** Stored, and it matches no known refund. */
         record Unmatched(long observationId) implements InboxAnswer {}
 
         /** The same event was stored before: nothing was done. */
         record SeenBefore() implements InboxAnswer {}
     }
 
-    /** Stores it and lets it take effect. May be called again with the same event, also after a {@link CommitUnknownException}. */
+    /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
     public InboxAnswer store(EvidenceSource source, ProviderEvent event) {
         return store(source, "event", dedupKey(source, event.id()), event);
     }
@@ -77,7 +79,7 @@ public final class EvidenceInbox {
         return store(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event());
     }
 
-    /** Stores it, and marks its payment as disputed or takes the mark off. May be repeated. Returns whether a payment changed. */
+    /** Stores a dispute and updates the dispute flag of its payments. Idempotent. Returns whether a payment changed. */
     public boolean store(EvidenceSource source, Dispute dispute) {
         boolean changed = false;
         for (String payment : dispute.providerPaymentIds()) {
@@ -127,7 +129,7 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, new NewObservation(origin, about, outcome, event.reply()));
     }
 
-    /** Without a lock: neither our key nor, once it is there, the provider's id of a refund ever changes. */
+    /** Needs no lock: our key never changes, nor does the provider's id once it is set. */
     private static @Nullable Long find(DSLContext sql, EvidenceSource source, ProviderEvent.About about) {
         Long byKey = about.providerKey() == null
                 ? null

@@ -19,8 +19,8 @@ import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 
 /**
- * The refund of what was told before anybody knew whose it was. What it means was never judged, for there was no order to judge it by:
- * it stays a hint, and the next look-up tells.
+ * Matches orphans to refunds that have become known since, by our key or by the provider's id. An orphan was never
+ * compared with a refund, so it counts only as a hint and causes a look-up. Thread-safe.
  */
 public final class OrphanMatcher {
 
@@ -46,7 +46,7 @@ public final class OrphanMatcher {
 
     private record Match(long observationId, long jobId, String byWhat) {}
 
-    /** The observations of nobody's refund whose ids follow {@code from}, up to {@code to}. */
+    /** The observations without a refund whose ids are above {@code from} and at most {@code to}. */
     private record IdRange(long from, long to) {
 
         private static final int LENGTH = 10_000;
@@ -76,12 +76,11 @@ public final class OrphanMatcher {
         }
     }
 
-    /** At most {@code limit} of that part that nobody stored yet, the oldest first. */
+    /** At most {@code limit} new matches in that range, the oldest first. */
     private static List<Match> findMatches(DSLContext sql, IdRange range, int limit) {
         Condition byKey = REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY);
         Condition byId = REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID);
-        // Two questions and not one with OR, so that each is answered from its own index. One that names another's key
-        // is not ours by the id.
+        // UNION instead of OR, so that each half uses its own index. An orphan that names a key is never matched by id.
         return sql.fetch(matched(range, byKey, "provider_key")
                         .union(matched(
                                 range, byId.and(PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull()), "provider_refund_id"))
@@ -103,7 +102,7 @@ public final class OrphanMatcher {
                 .where(range.condition());
     }
 
-    /** Whether it was stored by this call; false if another instance was faster. */
+    /** Returns false if another instance stored the match first. */
     private boolean store(Match match) {
         try {
             return transactions.write(sql -> {

@@ -21,16 +21,18 @@ import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import java.util.Objects;
 
-/** Takes refunds back of which nothing was ever sent. Thread-safe. */
+/** Cancels refunds that were never sent. Thread-safe. */
 public final class Cancellations {
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public Cancellations(Transactions transactions) {
         this.transactions = transactions;
     }
 
-    /** Cancels the refund if it is ready and no send of it was ever begun. May be repeated, also after a {@link CommitUnknownException}. */
+    /**
+     * Cancels the refund if it is ready and no send was ever begun. Idempotent, also after a
+     * {@link CommitUnknownException}.
+     */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
@@ -38,14 +40,14 @@ public final class Cancellations {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (refund.state() != RefundState.READY || mayHaveBeenSent(refund)) {
-                return TransactionResult.rollBack(whyNot(refund));
+                return TransactionResult.rollBack(notCancellable(refund));
             }
             Transitions.apply(refund, Cause.CANCELLED, "caller " + key.scope(), "no send was begun");
             return TransactionResult.commit(new Cancelled(refund.status()));
         });
     }
 
-    // Where commits may be lost, only a look-up that found nothing makes the next action a send.
+    // If commits may be lost, the next action is a send only after a look-up has found nothing.
     private static boolean mayHaveBeenSent(LockedRefund refund) {
         return refund.row.getFirstSentAt() != null
                 || refund.history().serverChanged()
@@ -53,7 +55,7 @@ public final class Cancellations {
                 || (refund.status().nextAction() == NextAction.RECONCILE && LostCommits.isInDoubt(refund.sql));
     }
 
-    private static CancelAnswer whyNot(LockedRefund refund) {
+    private static CancelAnswer notCancellable(LockedRefund refund) {
         RefundStatus status = refund.status();
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);

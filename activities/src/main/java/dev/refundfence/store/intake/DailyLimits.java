@@ -14,14 +14,14 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a caller may refund in a day (UTC, by the database's clock), across all instances. It bounds what a stolen secret costs. A refund
- * counts on the day of its acceptance, however it ends.
+ * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a
+ * stolen secret. A refund counts on the day it is accepted, however it ends.
  *
- * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
+ * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no
+ *     other currency
  */
 public record DailyLimits(Map<String, Map<String, Long>> byScope) {
 
-    /** Takes a copy. */
     public DailyLimits {
         byScope = Map.copyOf(byScope);
     }
@@ -44,7 +44,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
                                 + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
     }
 
-    /** Answers today's total with this amount. */
+    /** Adds the amount and returns today's total. */
     private static long add(DSLContext sql, String scope, Money amount, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         var insert = sql.insertInto(DAILY_TOTALS)
@@ -52,7 +52,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())
                 .set(DAILY_TOTALS.UTC_DAY, today)
                 .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
-        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute(
                 "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
         return sql.fetchSingle(

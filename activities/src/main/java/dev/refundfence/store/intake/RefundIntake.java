@@ -41,7 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes refunds in: the row and its reservation in one transaction, and the same answer to the same request for ever. Thread-safe.
+ * Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored
+ * refund. Thread-safe.
  */
 public final class RefundIntake {
 
@@ -67,13 +68,14 @@ public final class RefundIntake {
     }
 
     /**
-     * Stores the refund, or answers what is stored under its key. Faults of the request itself are not stored; refusals by circumstance
-     * are, as a failed refund without a reservation. After a {@link CommitUnknownException} the same request may be made again.
+     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a
+     * dispute or for too little balance is stored as a failed refund without a reservation. Idempotent, also after a
+     * {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(RefundRequest request) {
-        AcceptAnswer answer = answer(request);
+        AcceptAnswer answer = storeOrReplay(request);
         if (answer instanceof Conflict conflict) {
-            // A defect of the caller, who may not look: whoever runs this must be able to find it.
+            // A bug in the caller, which may ignore the result. Logged so that operators can find it.
             LOG.warn(
                     "operation_key_conflict: refund {} has the meaning {} and was asked for with {}",
                     request.key(),
@@ -87,7 +89,10 @@ public final class RefundIntake {
         return answer;
     }
 
-    /** What is stored for this very request; else {@code refusal}, which is logged and counted. Stores nothing. */
+    /**
+     * Returns what is stored for this exact request; otherwise logs, counts and returns {@code refusal}. Stores
+     * nothing.
+     */
     public AcceptAnswer refuseUnlessStored(RefundRequest request, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
@@ -98,12 +103,11 @@ public final class RefundIntake {
         return refusal;
     }
 
-    private AcceptAnswer answer(RefundRequest request) {
+    private AcceptAnswer storeOrReplay(RefundRequest request) {
         try {
             return storeOrRefuse(request);
         } catch (DuplicateKeyException taken) {
-            // Insert first and then see who won: asking first would have to lock a row that may not exist, and two of
-            // those deadlock.
+            // Insert first: two SELECT ... FOR UPDATE of a missing row deadlock.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
             if (answer == null) {
                 throw taken;
@@ -112,13 +116,16 @@ public final class RefundIntake {
         }
     }
 
-    /** What is stored under the key, for whoever does not know any more what was ordered; a refusal if nothing is. Stores nothing. */
+    /**
+     * Returns what is stored under the key, without comparing the request; a refusal if there is nothing. Stores
+     * nothing.
+     */
     public AcceptAnswer recall(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord stored = Jobs.find(sql, key);
             return stored == null
                     ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
-                    : again(sql, stored);
+                    : replay(sql, stored);
         });
     }
 
@@ -147,7 +154,7 @@ public final class RefundIntake {
         RequestValidation validation =
                 RequestValidation.of(request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (validation instanceof RequestValidation.Invalid invalid) {
-            // A key that is taken comes before every fault, so that a caller sees its real mistake.
+            // A key conflict is reported before any other fault, so that the caller sees its real mistake.
             return TransactionResult.rollBack(
                     Objects.requireNonNullElse(replayIfStored(sql, request), invalid.answer()));
         }
@@ -184,7 +191,7 @@ public final class RefundIntake {
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setProvider(valid.payment().getProvider());
         row.setProviderAccount(valid.payment().getProviderAccount());
-        // Made once and stored: a later change of the contract cannot rename a refund that is under way.
+        // Stored, so that a later change of the contract cannot change the key of an existing refund.
         row.setProviderKey(valid.contract().key().keyOf(request.key()).value());
         row.setAttempt(0L);
         row.setNextAction(firstAction);
@@ -200,12 +207,12 @@ public final class RefundIntake {
             return null;
         }
         return stored.getRequestHash().equals(request.hash())
-                ? again(sql, stored)
+                ? replay(sql, stored)
                 : new Conflict(stored.getRequestHash(), request.hash());
     }
 
-    private static AcceptAnswer again(DSLContext sql, RefundJobsRecord stored) {
-        // The attempt does not tell: evidence against a refusal is looked up too, under an attempt of its own.
+    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored) {
+        // The attempt number cannot show this: a refused refund gets an attempt when evidence against it is looked up.
         boolean refused = stored.getState().equals(RefundState.FAILED.word())
                 && sql.fetchExists(
                         REFUND_TRANSITIONS,
@@ -216,7 +223,7 @@ public final class RefundIntake {
                 : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
     }
 
-    /** Has no numbers in it, because it stays the same whatever the balance is by then. */
+    /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
     private static Refused storedRefusal(RefusalCode code) {
         return new Refused(
                 code,

@@ -9,14 +9,14 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import java.util.Currency;
 import org.jspecify.annotations.Nullable;
 
-/** What a request is by itself, before circumstances are asked. Rests only on what never changes once it is stored. */
+/** Validates a refund request against data that never changes. The balance and disputes are checked later. */
 sealed interface RequestValidation {
 
     /** Nothing is wrong with the request. */
     record Valid(RefundRequest request, PaymentsRecord payment, ProviderContract contract)
             implements RequestValidation {}
 
-    /** A fault of the request itself: answered and never stored. */
+    /** The request is invalid. This refusal is not stored. */
     record Invalid(AcceptAnswer.Refused answer) implements RequestValidation {}
 
     /** Longest reason, in characters; as long as its column. */
@@ -25,7 +25,7 @@ sealed interface RequestValidation {
     /** Lowest priority; 1 is the highest. */
     int LAST_PRIORITY = 5;
 
-    /** Asks in the documented order; the first fault counts. */
+    /** Checks in the documented order and reports the first fault. */
     static RequestValidation of(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
         String malformed = malformed(request.extras());
@@ -70,7 +70,7 @@ sealed interface RequestValidation {
         return null;
     }
 
-    /** What is wrong with the amount, in words for people; null if nothing is. {@code captured}: what the payment took, which never changes. */
+    /** A message that says what is wrong with the amount; null if it is valid. {@code captured} is in minor units. */
     private static @Nullable String amountFault(Money amount, long captured, ProviderContract contract) {
         if (amount.minor() <= 0) {
             return "amount_minor must be more than zero, not " + amount.minor();
@@ -90,7 +90,7 @@ sealed interface RequestValidation {
         return null;
     }
 
-    // More decimals at the provider than in ISO 4217 only append zeros; fewer must cut nothing but zeros.
+    // If the provider uses fewer decimals than ISO 4217, the dropped digits must be zeros.
     private static boolean isExpressible(Money amount, ProviderContract contract) {
         int iso = Math.max(0, Currency.getInstance(amount.currency()).getDefaultFractionDigits());
         int surplus = iso - contract.terms().exponents().getOrDefault(amount.currency(), iso);

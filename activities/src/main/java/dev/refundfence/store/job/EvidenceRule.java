@@ -22,14 +22,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What evidence does to a refund, in the transaction that stores it: it makes the refund due for a claim, and never moves money. It stays
- * unread until that claim's write has judged it.
+ * Applies evidence to a refund in the transaction that stores it. Evidence never moves money: it makes the refund due
+ * for a claim, and stays unread until that claim's write has evaluated it.
  */
 public final class EvidenceRule {
     private EvidenceRule() {}
 
     /**
-     * Lets an observation take effect that this transaction has stored or matched.
+     * Applies an observation that this transaction has stored or matched.
      *
      * @return whether the refund is due earlier now, so that its workflow must be woken
      */
@@ -39,7 +39,7 @@ public final class EvidenceRule {
         }
         markUnread(refund, observation);
         if (refund.holder() != null) {
-            // Its holder's write will read it.
+            // The holder's write will evaluate it.
             return false;
         }
         Instant before = refund.row.getNextRunAt();
@@ -54,7 +54,10 @@ public final class EvidenceRule {
         return !refund.row.getNextRunAt().equals(before);
     }
 
-    /** For every write, once the row has its new state: {@code left} is unread as far as it still matters, and all else is read. */
+    /**
+     * Marks all evidence as read, except those of {@code left} that still matter. Call it after the row has its new
+     * state.
+     */
     static void leaveUnread(LockedRefund refund, Collection<Observation> left) {
         Set<Observation> unread = refund.history().unread().keySet();
         List<Observation> kept = left.stream()
@@ -98,7 +101,7 @@ public final class EvidenceRule {
         row.setNextAction(NextAction.RECONCILE.word());
     }
 
-    /** Whether it bears on the outcome of an open refund, or contradicts how a refund is closed. */
+    /** Whether the observation can affect the outcome of an open refund, or contradicts a closed one. */
     private static boolean matters(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
         boolean changed = outcome.equals(ProviderEvent.CHANGED);
@@ -108,7 +111,7 @@ public final class EvidenceRule {
                 changed
                         || !observation.verified()
                         || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent);
-            // The booked refund bounced, or a second one was paid.
+            // The booked refund was returned, or a second one was paid.
             case SUCCEEDED -> changed || (booked ? outcome instanceof Failed : outcome instanceof Succeeded);
             case FAILED -> outcome instanceof Succeeded;
             case RETURNED, CANCELLED -> false;

@@ -32,7 +32,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets each claim begin one call, however many copies of it run, and stores how that call ended. Thread-safe. */
+/**
+ * Allows one call per claim, however many copies of the activity run, and stores the call result.
+ *
+ * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next
+ * write finds the stored reply and decides from it. If it dies between the reply and that commit, the claim shows a
+ * begun call without a result: the outcome is unknown, and a look-up comes next.
+ *
+ * <p>Thread-safe.
+ */
 public final class FencedCalls {
     private static final Logger LOG = LoggerFactory.getLogger(FencedCalls.class);
 
@@ -42,7 +50,8 @@ public final class FencedCalls {
     private final Duration beginWithin;
 
     /**
-     * {@code contracts} and {@code accounts}: by the provider's name, null where this process is not configured for it.
+     * {@code contracts} and {@code accounts} take a provider's name and return null if this process is not configured
+     * for it.
      *
      * @param beginWithin how long after its claim a call may begin
      */
@@ -58,11 +67,12 @@ public final class FencedCalls {
     }
 
     /**
-     * Asks whether this claim's call may leave now. Only {@code Begun} lets it; after a {@link CommitUnknownException} there is no call. The
-     * reason of a refusal is stored with the claim, for the write that follows.
+     * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
+     * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
      *
-     * @param request the text to send, from the order; pure. Null if the order's stored request asks for something else
-     * @throws IllegalStateException if the claim was given for the other kind of call
+     * @param request renders the request text; must be pure. Returns null if the stored request does not match the
+     *     order
+     * @throws IllegalStateException if the claim was granted for the other kind of call
      */
     public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
@@ -131,11 +141,11 @@ public final class FencedCalls {
         if (history.serverChanged()) {
             return new Refused(Reason.PAUSED, LostCommits.DATABASE_CHANGED);
         }
-        // Judged at the call itself: backoff, the gate and pauses of any length lie between a decision and its call.
+        // Checked here, because backoff, the gate and pauses can delay a call for any time after it was decided.
         return history.facts(refund.row).isKeyTooOld(contract, refund.now()) ? new Refused(Reason.KEY_TOO_OLD) : null;
     }
 
-    /** The first send stores the request that every later one repeats to the byte. */
+    /** The first send stores its request, and later sends repeat it byte for byte. */
     private static @Nullable Refused prepareSend(LockedRefund refund, Function<CallOrder, @Nullable String> request) {
         String text;
         try {
@@ -153,16 +163,16 @@ public final class FencedCalls {
         return null;
     }
 
-    /** Counts a call that was made. Stores nothing. */
+    /** Reports a call to the metrics. Stores nothing. */
     public void made(CallOrder order, NextAction kind, ProviderOutcome outcome) {
         transactions.report(new MetricEvent.Called(order.provider(), kind, outcome));
     }
 
-    /** What became of a receipt. */
+    /** The effect of storing a call result. */
     public enum Stored {
         /** Its claim still holds the refund. */
         IN_TIME,
-        /** Its claim had ended: it took effect like any other evidence. */
+        /** Its claim had already ended, so it was applied like any other evidence. */
         LATE,
         /** It was stored before. */
         SEEN_BEFORE,
@@ -171,28 +181,28 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores how a call ended, however late: evidence is never fenced. Only for the execution that got {@code Begun}. May be repeated, also
-     * after a {@link CommitUnknownException}.
+     * Stores a call result, however late: evidence is never fenced. Only for the execution that got {@code Begun}.
+     * Idempotent, also after a {@link CommitUnknownException}.
      */
-    public Stored store(CallResult receipt) {
+    public Stored store(CallResult result) {
         try {
-            return transactions.write(sql -> store(LockedRefund.lock(sql, receipt.key()), receipt));
-        } catch (DuplicateKeyException seen) {
+            return transactions.write(sql -> store(LockedRefund.lock(sql, result.key()), result));
+        } catch (DuplicateKeyException duplicate) {
             return Stored.SEEN_BEFORE;
         }
     }
 
-    private static Stored store(@Nullable LockedRefund refund, CallResult receipt) {
-        ProviderOutcome outcome = receipt.outcome();
+    private static Stored store(@Nullable LockedRefund refund, CallResult result) {
+        ProviderOutcome outcome = result.outcome();
         if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call heard {}", receipt.key(), outcome);
+            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
             return Stored.NO_REFUND;
         }
-        Duration asked = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
-        Long retryAfter = asked == null
+        Duration requested = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
+        Long retryAfter = requested == null
                 ? null
-                : Collections.min(List.of(asked, Backoff.LONGEST_ASKED_FOR)).toMillis();
-        // By claim id: after lost commits the same attempt may be another claim's.
+                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
+        // By claim id, because after lost commits another claim may have the same attempt number.
         PlainSql.execute(
                 refund.sql,
                 "UPDATE refund_attempts SET heard = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
@@ -200,53 +210,56 @@ public final class FencedCalls {
                 outcome.word(),
                 OutcomeColumns.detail(outcome),
                 retryAfter,
-                receipt.fence().claimId().toString());
-        boolean late = !receipt.fence().equals(refund.holder());
-        if (receipt.reply() != null) {
-            observe(refund, receipt, receipt.reply(), late);
+                result.fence().claimId().toString());
+        boolean late = !result.fence().equals(refund.holder());
+        if (result.reply() != null) {
+            observe(refund, result, result.reply(), late);
         }
         return late ? Stored.LATE : Stored.IN_TIME;
     }
 
-    /** Keeps the receipt of a lost refund as an orphan, which is matched if its caller asks again. May be repeated. */
-    public void storeOrphan(CallOrder order, CallResult receipt) {
-        CallResult.Reply heard = receipt.reply();
-        if (heard == null) {
+    /**
+     * Stores the reply for a lost refund as an orphan, which is matched if the caller repeats its request. Idempotent.
+     */
+    public void storeOrphan(CallOrder order, CallResult result) {
+        CallResult.Reply reply = result.reply();
+        if (reply == null) {
             return;
         }
-        var source = source(order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), receipt, false);
+        var source = source(order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), result, false);
         var about = new NewObservation.About(null, null, order.providerKey().value(), null);
         try {
             transactions.write(
-                    sql -> ObservationLog.append(sql, new NewObservation(source, about, receipt.outcome(), heard)));
-        } catch (DuplicateKeyException seen) {
-            LOG.debug("the receipt of {} was stored before", receipt.key());
+                    sql -> ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), reply)));
+        } catch (DuplicateKeyException duplicate) {
+            LOG.debug("the call result of {} was already stored", result.key());
         }
     }
 
-    private static NewObservation.Source source(String provider, String account, CallResult receipt, boolean proof) {
-        String kind = receipt.kind() == NextAction.SEND ? "send" : "lookup";
+    private static NewObservation.Source source(String provider, String account, CallResult result, boolean proof) {
+        String kind = result.kind() == NextAction.SEND ? "send" : "lookup";
         return new NewObservation.Source(
-                provider, account, kind, kind + "/" + receipt.fence().claimId(), proof);
+                provider, account, kind, kind + "/" + result.fence().claimId(), proof);
     }
 
-    private static void observe(LockedRefund refund, CallResult receipt, CallResult.Reply heard, boolean late) {
+    private static void observe(LockedRefund refund, CallResult result, CallResult.Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
-        long attempt = receipt.fence().attempt().number();
-        // The answer to our own request, over our own connection, is a proof.
-        var source = source(row.getProvider(), row.getProviderAccount(), receipt, true);
+        long attempt = result.fence().attempt().number();
+        // The reply to our own call is a proof.
+        var source = source(row.getProvider(), row.getProviderAccount(), result, true);
         long id = ObservationLog.append(
                 refund.sql,
                 new NewObservation(
                         source,
                         NewObservation.About.job(row.getId(), attempt, row.getProviderKey()),
-                        receipt.outcome(),
-                        heard));
+                        result.outcome(),
+                        reply));
         Transactions.reportAfterCommit(refund.sql, new MetricEvent.Observed(source.kind(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
         }
-        // A running holder's own answer needs no mark: the next write judges all evidence, and no send comes before it.
+        // The holder's own reply to an open refund need not be marked unread: the next write evaluates all evidence,
+        // and no send can come before it.
         if (late || refund.state().isClosed()) {
             EvidenceRule.arrived(refund, refund.history().observation(id));
         }

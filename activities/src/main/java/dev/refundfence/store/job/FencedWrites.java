@@ -42,8 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A holder's one write: locks the refund under its fence, judges all evidence, and writes what is right at that moment. It is told
- * nothing but the fence. May be repeated, also after a {@link CommitUnknownException}. Thread-safe.
+ * The one write that ends a claim: locks the refund under the fence, evaluates all stored evidence, and applies the
+ * decision. The fence is its only input, so it does not matter which worker runs it. Idempotent, also after a
+ * {@link CommitUnknownException}. Thread-safe.
  */
 public final class FencedWrites {
     private static final Logger LOG = LoggerFactory.getLogger(FencedWrites.class);
@@ -54,7 +55,10 @@ public final class FencedWrites {
     private final String worker;
     private final Function<String, @Nullable ProviderContract> contracts;
 
-    /** {@code worker} names this process in the record of transitions. {@code contracts}: null for a provider that is not configured here. */
+    /**
+     * {@code worker} is recorded as the actor of transitions. {@code contracts} returns null for a provider that is not
+     * configured.
+     */
     public FencedWrites(
             Transactions transactions, String worker, Function<String, @Nullable ProviderContract> contracts) {
         this.transactions = transactions;
@@ -62,12 +66,12 @@ public final class FencedWrites {
         this.contracts = contracts;
     }
 
-    /** Judges and writes, and so ends the claim. */
+    /** Decides, writes and ends the claim. */
     public WriteAnswer write(Fence fence) {
         return write(fence, FencedWrites::decideOpen, FencedWrites::decideClosed);
     }
 
-    /** With other policies, for tests that walk through every decision. */
+    /** Lets tests force a decision. */
     WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
         WriteAnswer answer;
         try {
@@ -89,13 +93,13 @@ public final class FencedWrites {
             DSLContext sql, Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
         LockedRefund refund = LockedRefund.lock(sql, fence);
         if (refund == null) {
-            return TransactionResult.rollBack(whyNot(sql, fence));
+            return TransactionResult.rollBack(alreadyEnded(sql, fence));
         }
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(notBefore(refund, contract));
         String decided = refund.state().isClosed()
-                ? apply(refund, closed.judge(refund, contract))
-                : apply(refund, open.judge(refund, contract));
+                ? apply(refund, closed.decide(refund, contract))
+                : apply(refund, open.decide(refund, contract));
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
     }
 
@@ -113,7 +117,7 @@ public final class FencedWrites {
     }
 
     interface Policy<T> {
-        T judge(LockedRefund refund, ProviderContract contract);
+        T decide(LockedRefund refund, ProviderContract contract);
     }
 
     private ProviderContract contract(LockedRefund refund) {
@@ -130,7 +134,8 @@ public final class FencedWrites {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = EvidenceFold.fold(history.observations(), history.lastOutcome());
         Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
-        // This very write, and the send that followed it, may be among lost commits.
+        // The server was adopted after this claim. An earlier run of this write and the send after it may be among the
+        // lost commits, so look up first.
         boolean stale = history.adoptedAt() != null
                 && history.adoptedAt().isAfter(history.claims().getLast().call().claimedAt());
         return stale && decision instanceof Decision.Reschedule next
@@ -156,13 +161,14 @@ public final class FencedWrites {
                                 .toList(),
                         outcomes(history.observations(), true),
                         contract));
-        var told = new VerifyPolicy.Evidence(history.lastOutcome(), outcomes(unread, true), outcomes(unread, false));
-        return VerifyPolicy.decide(closed, told, contract, history.now());
+        var evidence =
+                new VerifyPolicy.Evidence(history.lastOutcome(), outcomes(unread, true), outcomes(unread, false));
+        return VerifyPolicy.decide(closed, evidence, contract, history.now());
     }
 
     private static List<ProviderOutcome> outcomes(Collection<Observation> observations, boolean verified) {
         return observations.stream()
-                .filter(heard -> heard.verified() == verified)
+                .filter(observation -> observation.verified() == verified)
                 .map(Observation::outcome)
                 .toList();
     }
@@ -177,13 +183,16 @@ public final class FencedWrites {
         return nextCall(refund, interval);
     }
 
-    /** After {@code wait} and after the provider's Retry-After. A claim that a proof brought forward hands on the one that it found. */
+    /**
+     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If a proof made this
+     * claim run early, the wait that it skipped still applies.
+     */
     private static Instant nextCall(LockedRefund refund, Duration wait) {
-        Duration found = EvidenceRule.hasUnreadProof(refund)
+        Duration skipped = EvidenceRule.hasUnreadProof(refund)
                 ? DatabaseClock.between(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
                 : Duration.ZERO;
-        Duration asked = refund.history().claims().getLast().retryAfter();
-        return refund.now().plus(Collections.max(List.of(wait, found, asked)));
+        Duration retryAfter = refund.history().claims().getLast().retryAfter();
+        return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
     }
 
     private String apply(LockedRefund refund, Decision decision) {
@@ -224,13 +233,13 @@ public final class FencedWrites {
         } else {
             refund.endClaim(end.word());
             refund.row.setNextRunAt(null);
-            // The look-up's answer may be older than a change that was told after its claim.
+            // A change reported after the claim may be newer than the look-up's reply, so it stays unread.
             Instant claimedAt = history.claims().getLast().call().claimedAt();
             EvidenceRule.leaveUnread(
                     refund,
                     history.unread().keySet().stream()
-                            .filter(heard -> heard.outcome().equals(ProviderEvent.CHANGED)
-                                    && heard.heardAt().isAfter(claimedAt))
+                            .filter(observation -> observation.outcome().equals(ProviderEvent.CHANGED)
+                                    && observation.heardAt().isAfter(claimedAt))
                             .toList());
             refund.update();
         }
@@ -259,8 +268,8 @@ public final class FencedWrites {
         }
     }
 
-    /** The claim's record tells whether it has written before or was ended by somebody else. */
-    private static WriteAnswer whyNot(DSLContext sql, Fence fence) {
+    /** The claim's record shows whether it has already written or was superseded. */
+    private static WriteAnswer alreadyEnded(DSLContext sql, Fence fence) {
         String endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))

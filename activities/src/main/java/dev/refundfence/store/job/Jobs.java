@@ -19,7 +19,10 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reads refunds' rows without a lock, and turns a row into the vocabulary. {@link LockedRefund} is for whoever changes one. */
+/**
+ * Reads {@code refund_jobs} without a lock and converts rows to domain types. To change a refund, use
+ * {@link LockedRefund}.
+ */
 public final class Jobs {
     private Jobs() {}
 
@@ -42,7 +45,7 @@ public final class Jobs {
         return new Money(row.getAmountMinor(), row.getCurrency());
     }
 
-    /** Without reason and metadata, which must not reach Temporal. */
+    /** The refund's request without reason and metadata, which must not reach Temporal. */
     public static RefundRequest request(RefundJobsRecord row) {
         return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
     }

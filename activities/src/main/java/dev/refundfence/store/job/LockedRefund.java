@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A refund's row under its lock, for one transaction. It is always the first lock taken: job, then attempt, then payment. */
+/** A refund's row, locked for one transaction. This lock is always taken first; the order is job, attempt, payment. */
 public final class LockedRefund {
     private static final String LOCK = "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs WHERE ";
 
@@ -45,7 +45,7 @@ public final class LockedRefund {
                 key.operationKey().value());
     }
 
-    /** Null unless this fence holds the refund. A lease that is over and that nobody took over still belongs to its holder. */
+    /** Null unless this fence holds the refund. An expired lease still counts until another claim takes over. */
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
         return lock(
                 sql,
@@ -55,12 +55,12 @@ public final class LockedRefund {
                 fence.claimId().toString());
     }
 
-    /** For a row number that was read from this database. */
+    /** Locks by an id that was read from this database, so the row exists. */
     public static LockedRefund lock(DSLContext sql, long jobId) {
         return Objects.requireNonNull(lock(sql, "id = ?", jobId), "refunds are never deleted");
     }
 
-    // A statement of its own: one that also read other tables would miss what was committed there while it waited.
+    // Reads only this table: a join would miss what was committed to the others while it waited for the lock.
     private static @Nullable LockedRefund lock(DSLContext sql, String where, Object... values) {
         RefundJobsRecord row = PlainSql.query(
                 sql, LOCK + where + " FOR UPDATE", rows -> PlainSql.fill(new RefundJobsRecord(), rows), values);
@@ -96,7 +96,7 @@ public final class LockedRefund {
                 : new Fence(row.getId(), new Attempt(row.getAttempt()), UUID.fromString(row.getClaimId()));
     }
 
-    /** What a call is about. */
+    /** The data for a provider call. */
     public CallOrder order() {
         return new CallOrder(
                 Jobs.key(row),
@@ -109,7 +109,7 @@ public final class LockedRefund {
                 row.getCreatedAt());
     }
 
-    /** Ends the claim that holds it, if one does. {@link #update} must follow. */
+    /** Ends the current claim, if any. {@link #update} must follow. */
     void endClaim(String endedAs) {
         if (row.getClaimId() != null) {
             PlainSql.execute(
@@ -124,7 +124,9 @@ public final class LockedRefund {
         }
     }
 
-    /** Writes the changed columns, fenced on the state, attempt and claim that they were decided on. */
+    /**
+     * Writes the changed columns. The WHERE clause is the fence: state, attempt and claim id must be as they were read.
+     */
     void update() {
         row.setUpdatedAt(now());
         List<@Nullable Object> values = new ArrayList<>();

@@ -23,28 +23,28 @@ public final class LostCommits {
     /** The pause reason while the tables are on a server that no operator has adopted. */
     public static final String DATABASE_CHANGED = "database_changed";
 
-    // Longer than anybody repeats a request that had no answer.
+    // Longer than any caller retries a request that got no response.
     private static final Duration DOUBT = Duration.ofDays(30);
 
     private static final Condition IS_TO_BE_SENT =
             REFUND_JOBS.STATE.eq(RefundState.READY.word()).and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND.word()));
 
     /**
-     * What a new refund begins with. A refund that was lost with its send comes back as a new one when its caller asks again, and by then the
-     * provider may have forgotten the key. So for thirty days after an adoption new ones are looked up first. The shared lock makes an
-     * adoption wait for refunds that are being accepted.
+     * SQL for the first action of a new refund. A refund that was lost together with its send looks new when the caller
+     * repeats it, and the provider may have forgotten the key by then. So for 30 days after an adoption, new refunds
+     * are looked up first. The shared lock makes an adoption wait for refunds that are being accepted.
      */
     public static final String FIRST_ACTION = "IF((SELECT adopted_at > UTC_TIMESTAMP(6) - INTERVAL " + DOUBT.toDays()
             + " DAY FROM database_identity WHERE id = 1 LOCK IN SHARE MODE), 'reconcile', 'send')";
 
     private LostCommits() {}
 
-    /** Whether a refund of which we know no send may have been sent all the same. */
+    /** Whether a refund without a recorded send may have been sent anyway. */
     public static boolean isInDoubt(DSLContext sql) {
         return sql.fetchExists(DATABASE_IDENTITY, isRecent());
     }
 
-    /** Whether commits may have been lost since the provider last said that it does not have this refund. */
+    /** Whether commits may have been lost since the provider last reported this refund as not found. */
     public static boolean needsLookUp(DSLContext sql, long jobId) {
         return sql.fetchExists(
                 DATABASE_IDENTITY,
@@ -77,9 +77,9 @@ public final class LostCommits {
                 .execute();
     }
 
-    // Claims that were given before must not lead to a send that nobody looked up either.
+    // Keeps claims from before the adoption from sending. Their send counts as begun, so begin-call refuses it and a
+    // look-up follows.
     public static void markClaimedSendsBegun(DSLContext sql) {
-        // One for a send: its call counts as begun, so that it makes none and is looked up.
         sql.update(REFUND_JOBS.join(REFUND_ATTEMPTS).on(isNewestSend()))
                 .set(REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .set(REFUND_JOBS.FIRST_SENT_AT, DSL.coalesce(REFUND_JOBS.FIRST_SENT_AT, DatabaseClock.NOW))

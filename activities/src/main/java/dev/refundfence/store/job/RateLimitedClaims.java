@@ -27,51 +27,57 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two ways to a claim, and the one budget that they share across all instances. Where the budget has room, the fast lane claims at
- * once. Where it has none, the refund waits at its provider's gate, which has the right of way (docs/operating.md). Thread-safe.
+ * Enforces each provider's rate limit on claims, across all instances. While the limit has room, the fast lane claims
+ * at once. Otherwise the refund waits at the provider's gate, which has priority (docs/operating.md).
+ *
+ * <p>Each call moves {@code provider_budgets.paid_until} forward by the interval between two calls. The time by which
+ * it lies in the future is called the debt. Thread-safe.
  */
 public final class RateLimitedClaims {
-    // The fast lane draws up to this much of the budget at a time, and may use this much that nobody used before.
+    // The fast lane reserves calls for at most this much time at once, and may use this much past idle time.
     private static final Duration ALLOTMENT = Duration.ofMillis(100);
     static final Duration ALLOTMENT_LIFE = Duration.ofMillis(200);
-    // Temporal lets a second's worth of a gate's claims through at once.
+    // Temporal lets a burst of one second's claims through a gate.
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
     private static final Duration WHILE_LOCKED = Duration.ofMillis(10);
-    // Ages of a claim whose call has not begun.
+    // A claim without a begun call shows lagging workers while its age is between these two.
     private static final Duration LAGGING = Duration.ofSeconds(2);
     private static final Duration ABANDONED = Duration.ofSeconds(8);
 
     private final Transactions transactions;
     private final Claims claims;
-    private final Map<String, Budget> budgets = new HashMap<>();
+    private final Map<String, RateLimit> rateLimits = new HashMap<>();
     private volatile boolean stopping;
 
-    /** {@code callsPerSecond}: by provider, as configured; what an operator has set goes first. */
+    /** {@code callsPerSecond} holds the configured rate of each provider. A rate set by an operator overrides it. */
     public RateLimitedClaims(Transactions transactions, Claims claims, Map<String, Double> callsPerSecond) {
         this.transactions = transactions;
         this.claims = claims;
-        callsPerSecond.forEach((provider, rate) -> budgets.put(provider, new Budget(provider, rate)));
+        callsPerSecond.forEach((provider, rate) -> rateLimits.put(provider, new RateLimit(provider, rate)));
     }
 
-    /** The fast lane: as {@link Claims#claim}, and {@code NEEDS_GATE} where the budget has no room. */
+    /** The fast lane: like {@link Claims#claim}, with {@code NEEDS_GATE} if the rate limit has no room. */
     public ClaimAnswer claim(RefundKey key, UUID claimId) {
         ClaimAnswer answer =
-                claims.claim(key, claimId, provider -> budget(provider).take());
-        // Drawn in a transaction of its own: no refund is locked while the budget is waited for.
+                claims.claim(key, claimId, provider -> rateLimit(provider).take());
+        // Drawn in a separate transaction, so that no refund is locked while it waits.
         if (answer.result() == ClaimAnswer.Result.NEEDS_GATE
-                && budget(Objects.requireNonNull(answer.refund()).provider()).drawAndTake()) {
+                && rateLimit(Objects.requireNonNull(answer.refund()).provider()).drawAndTake()) {
             answer = claims.claim(key, claimId, provider -> !stopping);
         }
         return counted(answer);
     }
 
-    /** For a refund whose turn has come at that provider's gate: pays for a call, waits a second at most until it fits, and claims. */
+    /**
+     * Claims a refund that has passed the provider's gate. First counts its call against the rate limit and waits up to
+     * a second for room.
+     */
     public ClaimAnswer claimAtGate(String provider, RefundKey key, UUID claimId) {
-        budget(provider).payAndWait();
+        rateLimit(provider).payAndWait();
         return counted(claims.claim(key, claimId, provider::equals));
     }
 
-    /** From now on this process leaves new claims to the gates, which other instances serve. */
+    /** From now on, this process leaves new claims to the gates, which other instances serve. */
     public void closeFastLane() {
         stopping = true;
     }
@@ -81,16 +87,22 @@ public final class RateLimitedClaims {
         return answer;
     }
 
-    private Budget budget(String provider) {
-        return Objects.requireNonNull(budgets.get(provider), provider);
+    private RateLimit rateLimit(String provider) {
+        return Objects.requireNonNull(rateLimits.get(provider), provider);
     }
 
-    /** Calls that this process has paid for. {@code until}: by {@link System#nanoTime}. */
+    /** Calls that this process has reserved. They expire at {@code until}, by {@link System#nanoTime}. */
     private record Allotment(AtomicLong calls, long until) {}
 
-    /** A locked row of {@code provider_budgets}. {@code debt} is negative while the budget has room; {@code price} is one call's. */
+    /**
+     * A locked row of {@code provider_budgets}. {@code debt} is negative while there is room; each call adds
+     * {@code price}.
+     */
     record Account(Instant now, Duration debt, Duration price) {
-        /** How many calls the fast lane draws after it has {@code used} so many. What it let expire would be missing for other instances. */
+        /**
+         * How many calls the fast lane draws next: at most twice what it {@code used}, because expired calls are lost
+         * to other instances.
+         */
         long allotment(long used) {
             return debt.isPositive() ? 0 : Math.clamp(ALLOTMENT.dividedBy(price), 1, 2 * used);
         }
@@ -99,7 +111,9 @@ public final class RateLimitedClaims {
             return clamp(debt, ALLOTMENT.negated(), Duration.ZERO).plus(price.multipliedBy(calls));
         }
 
-        /** Bounded by an allotment and the gate's burst, so that a debt from a much lower rate ends when the rate is raised. */
+        /**
+         * The debt is capped at an allotment plus the gate's burst, so that raising a very low rate takes effect soon.
+         */
         Duration debtAfterGate() {
             return clamp(debt, Duration.ZERO, LONGEST_WAIT.plus(ALLOTMENT).plus(price))
                     .plus(price);
@@ -110,7 +124,7 @@ public final class RateLimitedClaims {
         }
     }
 
-    private final class Budget {
+    private final class RateLimit {
         private final String provider;
         private final double configured;
         // One thread at a time, so that a burst takes one connection.
@@ -120,7 +134,7 @@ public final class RateLimitedClaims {
         private final AtomicLong used = new AtomicLong(1);
         private volatile long inDebtUntil = System.nanoTime();
 
-        Budget(String provider, double configured) {
+        RateLimit(String provider, double configured) {
             this.provider = provider;
             this.configured = configured;
         }
@@ -168,7 +182,8 @@ public final class RateLimitedClaims {
             return TransactionResult.commit(calls);
         }
 
-        // If a frozen instance keeps the account locked, the fast lane is closed and Temporal's rate alone holds.
+        // If a frozen instance keeps the row locked, the fast lane is closed and only the gate's rate in Temporal
+        // applies.
         void payAndWait() {
             long giveUp = System.nanoTime() + LONGEST_WAIT.toNanos();
             Optional<Duration> wait;
@@ -193,12 +208,12 @@ public final class RateLimitedClaims {
                     Optional.of(workersLag(sql, account.now()) ? LONGEST_WAIT : account.waitForRoom()));
         }
 
-        /** Null while another instance has it. The statement never waits, so its clock is current. */
+        /** Null while another instance has the lock. The statement never waits, so its clock is current. */
         private @Nullable Account lock(DSLContext sql) {
-            Field<BigDecimal> set = DSL.field(DSL.select(PROVIDER_SWITCHES.CALLS_PER_SECOND)
+            Field<BigDecimal> operatorRate = DSL.field(DSL.select(PROVIDER_SWITCHES.CALLS_PER_SECOND)
                     .from(PROVIDER_SWITCHES)
                     .where(PROVIDER_SWITCHES.PROVIDER.eq(provider)));
-            var row = sql.select(DatabaseClock.NOW, PROVIDER_BUDGETS.PAID_UNTIL, set)
+            var row = sql.select(DatabaseClock.NOW, PROVIDER_BUDGETS.PAID_UNTIL, operatorRate)
                     .from(PROVIDER_BUDGETS)
                     .where(PROVIDER_BUDGETS.PROVIDER.eq(provider))
                     .forUpdate()
@@ -228,7 +243,7 @@ public final class RateLimitedClaims {
         }
     }
 
-    // Then the gate slows down: claims that come faster than workers begin them would all grow too old.
+    // If so, the gate slows down. Otherwise claims would pile up until all were too old to begin their call.
     private static boolean workersLag(DSLContext sql, Instant now) {
         return sql.fetchExists(
                 REFUND_ATTEMPTS,
@@ -246,7 +261,7 @@ public final class RateLimitedClaims {
             TimeUnit.NANOSECONDS.sleep(time.toNanos());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a provider's budget", stopped);
+            throw new IllegalStateException("interrupted while waiting for a provider's rate limit", stopped);
         }
     }
 }

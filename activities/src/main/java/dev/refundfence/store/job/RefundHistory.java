@@ -24,22 +24,23 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision needs besides the refund's row, read in one statement after the row is locked.
+ * Everything that a decision needs besides the refund's row, read in one statement after the row is locked.
  *
  * @param now the database's time
  * @param pause why sends to the provider are paused; null if they are not
- * @param switchedAt when they were last paused or resumed; null if never
- * @param serverChanged whether the tables are on a server that nobody has adopted, so that commits may be lost
- * @param adoptedAt when an operator last said that commits may be lost; null if never
+ * @param pauseChangedAt when sends were last paused or resumed; null if never
+ * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
+ * @param adoptedAt when an operator last adopted the server; null if never
  * @param claims oldest first
- * @param unread since when each observation waits that no write has judged; {@link EvidenceRule} keeps it up to date
+ * @param unread the observations that no write has evaluated, each with the time since when; updated by
+ *     {@link EvidenceRule}
  */
 public record RefundHistory(
         Instant now,
         String providerPaymentId,
         boolean disputed,
         @Nullable String pause,
-        @Nullable Instant switchedAt,
+        @Nullable Instant pauseChangedAt,
         boolean serverChanged,
         @Nullable Instant adoptedAt,
         List<Claim> claims,
@@ -142,10 +143,10 @@ public record RefundHistory(
                 row.getTimestamp("heard_at").toInstant());
     }
 
-    /** One that was stored before this history was read. */
+    /** The observation with this id. It must have been stored before this history was read. */
     public Observation observation(long id) {
         return observations.stream()
-                .filter(heard -> heard.id() == id)
+                .filter(observation -> observation.id() == id)
                 .findFirst()
                 .orElseThrow();
     }
@@ -160,10 +161,10 @@ public record RefundHistory(
                 NextAction.of(job.getNextAction()),
                 job.getFirstSentAt(),
                 claims.stream().map(Claim::call).toList(),
-                switchedAt);
+                pauseChangedAt);
     }
 
-    /** What the newest claim's call came to. Only its record knows of all copies of the activity. */
+    /** The outcome of the newest claim's call. Read from the claim's record, which all copies of the activity share. */
     ProviderOutcome lastOutcome() {
         Claim claim = claims.getLast();
         RefundFacts.Call call = claim.call();
@@ -176,7 +177,8 @@ public record RefundHistory(
                     : new ProviderOutcome.NotSent(why, claim.retryAfter());
         }
         return observations.stream()
-                .filter(heard -> Objects.equals(heard.attempt(), call.attempt().number()))
+                .filter(observation ->
+                        Objects.equals(observation.attempt(), call.attempt().number()))
                 .map(Observation::outcome)
                 .filter(outcome -> outcome.word().equals(call.outcome()))
                 .findFirst()

@@ -21,7 +21,11 @@ import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The one writer of state changes. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the money, the record, the event. */
+/**
+ * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the
+ * payment's balance, the history row and the outgoing event. That table says which transitions reserve, book or release
+ * money.
+ */
 public final class Transitions {
     /** The recorded actor of a change that the application makes by itself. */
     public static final String SYSTEM_ACTOR = "refund-fence";
@@ -31,47 +35,54 @@ public final class Transitions {
 
     private Transitions() {}
 
-    /** Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and {@link Balances.NotReservedException}. */
+    /**
+     * Stores a new refund. Throws {@link DuplicateKeyException} if its key is taken, and
+     * {@link Balances.NotReservedException} if the amount cannot be reserved.
+     */
     public static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
         RefundTransitions.Row transition = RefundTransitions.of(null, cause);
         enter(row, transition.to(), row.getCreatedAt());
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
-        effects(sql, row, transition, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row));
+        applyEffects(sql, row, transition, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row));
     }
 
-    /** For the amount that was ordered. */
+    /** Applies the transition with the ordered amount. */
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
         apply(refund, cause, actor, reason, Jobs.amount(refund.row));
     }
 
-    /** Also writes the other columns that the caller has set. */
+    /**
+     * Applies the transition, and writes the other columns that the caller has set. {@code toBook} is used only if the
+     * transition books money.
+     */
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason, Money toBook) {
         RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
         if (transition.to() != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }
         enter(refund.row, transition.to(), refund.now());
-        EvidenceRule.leaveUnread(refund, notJudged(refund.history(), transition));
+        EvidenceRule.leaveUnread(refund, notEvaluated(refund.history(), transition));
         refund.update();
-        effects(refund.sql, refund.row, transition, actor, reason, toBook);
+        applyEffects(refund.sql, refund.row, transition, actor, reason, toBook);
     }
 
-    private static Collection<Observation> notJudged(RefundHistory history, RefundTransitions.Row transition) {
+    private static Collection<Observation> notEvaluated(RefundHistory history, RefundTransitions.Row transition) {
         if (transition.from() == RefundState.FAILED) {
-            // A hint of a bounce agreed with the failure, so it did not stop this resolution.
+            // A hint of a return agreed with the failure, so it did not block this resolution. Now it matters again.
             return history.observations().stream()
-                    .filter(heard -> !heard.verified() || history.unread().containsKey(heard))
+                    .filter(observation ->
+                            !observation.verified() || history.unread().containsKey(observation))
                     .toList();
         }
         if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
             return history.unread().keySet();
         }
-        // A holder has judged everything. But the answer on which it closes may be older than a hint against it.
+        // The holder has evaluated all evidence. But the reply on which it closes may be older than a hint against it.
         return transition.to().isClosed()
                 ? history.observations().stream()
-                        .filter(heard -> !heard.verified())
+                        .filter(observation -> !observation.verified())
                         .toList()
                 : List.of();
     }
@@ -92,7 +103,7 @@ public final class Transitions {
         }
     }
 
-    private static void effects(
+    private static void applyEffects(
             DSLContext sql,
             RefundJobsRecord row,
             RefundTransitions.Row transition,

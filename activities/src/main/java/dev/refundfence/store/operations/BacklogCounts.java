@@ -26,15 +26,15 @@ import org.jooq.Record1;
 import org.jooq.impl.DSL;
 
 /**
- * Counts what is open. Each question is answered from an index, so that it costs by what is open and not by what was ever closed.
- * Thread-safe.
+ * Counts open work for the metrics. Each query uses an index, so its cost does not grow with the number of closed
+ * refunds. Thread-safe.
  */
 public final class BacklogCounts {
 
-    /** No more refunds of one provider and state are counted: so a backlog of millions costs a fraction of a second too. */
+    /** Counting stops here for each provider and state, so that a backlog of millions is still counted quickly. */
     public static final int MOST_JOBS = 100_000;
 
-    /** No more orphans are counted: where others refund through the same account, there is no end of them. */
+    /** Counting stops here: orphans grow without limit where other systems refund through the same account. */
     public static final int MOST_ORPHANS = 10_000;
 
     private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
@@ -43,24 +43,22 @@ public final class BacklogCounts {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public BacklogCounts(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * What is open, as the database saw it at one moment.
+     * A snapshot of open work.
      *
      * @param jobs open refunds; for each provider that ever had one, every open state is there, with zero if need be
-     * @param reviews how many refunds wait for a person, by the reason that the desk shows; reasons that no refund has are missing
-     * @param paused for each provider that was ever switched, whether its sends are paused
-     * @param orphans how much evidence is of no refund that is known; {@link BacklogCounts#MOST_ORPHANS} stands for that many or more
+     * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
+     * @param paused for each provider whose controls were ever changed, whether its sends are paused
+     * @param orphans the open orphans among the newest {@link BacklogCounts#MOST_ORPHANS} observations without a refund
      * @param deadEvents how many outgoing events were given up
      */
     public record Backlog(
             List<Jobs> jobs, Map<String, Long> reviews, Map<String, Boolean> paused, long orphans, long deadEvents) {
 
-        /** Takes copies. */
         public Backlog {
             jobs = List.copyOf(jobs);
             reviews = Map.copyOf(reviews);
@@ -77,16 +75,19 @@ public final class BacklogCounts {
     }
 
     /**
-     * Reads all of it.
+     * Reads the current counts.
      *
-     * @throws DatabaseFailedException if the database is away
+     * @throws DatabaseFailedException if the database is unavailable
      */
     public Backlog read() {
         return transactions.read(
                 sql -> new Backlog(jobs(sql), reviews(sql), paused(sql), orphans(sql), deadEvents(sql)));
     }
 
-    /** Whom refunds were ever sent to. Found by jumping through the index: with its name a provider's open refunds are a range for each state. */
+    /**
+     * The providers that have refunds, read by skipping through the index. Filtering by provider lets other queries use
+     * an index range.
+     */
     static List<String> providers(DSLContext sql) {
         return sql.selectDistinct(REFUND_JOBS.PROVIDER).from(REFUND_JOBS).fetch(REFUND_JOBS.PROVIDER);
     }
@@ -114,8 +115,7 @@ public final class BacklogCounts {
         return new Jobs(provider, state, count, Duration.ofSeconds(oldest == null ? 0 : oldest));
     }
 
-    // What the desk lists, without its rows. The desk finds a success after a failure among all that ever failed; here
-    // it is found by the look-up that confirmed it.
+    // Must count the same refunds as Reviews.open lists.
     private static Map<String, Long> reviews(DSLContext sql) {
         Map<String, Long> reviews = new HashMap<>();
         sql.select(REFUND_JOBS.REVIEW_REASON, DSL.count())
@@ -147,7 +147,7 @@ public final class BacklogCounts {
                 .fetchMap(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED);
     }
 
-    // Among the newest only: what was explained stays in the log for ever.
+    // Only the newest, because explained orphans stay in the log for ever.
     private static long orphans(DSLContext sql) {
         long from = sql.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)

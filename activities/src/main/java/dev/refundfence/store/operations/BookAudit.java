@@ -18,36 +18,35 @@ import org.jooq.Record1;
 import org.jooq.Select;
 import org.jooq.impl.DSL;
 
-/** Checks the books against themselves. Changes nothing. Thread-safe. */
+/** Checks that payments, refunds and bookings agree with each other. Changes nothing. Thread-safe. */
 public final class BookAudit {
 
-    /** The amount is promised and not yet given back. */
+    /** The states in which a refund's amount is reserved. */
     private static final List<String> RESERVING =
             List.of(RefundState.READY.word(), RefundState.RUNNING.word(), RefundState.MANUAL_REVIEW.word());
 
-    /** The money moved; in the second case it came back. */
+    /** The states in which a refund has a booking. */
     private static final List<String> BOOKED = List.of(RefundState.SUCCEEDED.word(), RefundState.RETURNED.word());
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public BookAudit(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * A place where the books do not agree with themselves.
+     * An inconsistency in the books.
      *
-     * @param what a column of a payment's balance; {@code payment_refunds} or the number of payments of a refund
-     * @param where the payment's or the refund's whole name
+     * @param what a balance column, {@code payment_refunds} or {@code number of payments}
+     * @param where the payment or refund, with its scope
      * @param recomputed what the other rows give; minor units
      * @param stored what is stored; minor units
      */
     public record BookDifference(String what, String where, long recomputed, long stored) {}
 
     /**
-     * Recomputes each payment's balance from its refunds, and each success from its business row; empty when all agree. Each comparison
-     * is one statement and so sees one moment: refunds may be written meanwhile.
+     * Compares each payment's balance with its refunds, and each success with its booking; empty if all agree. Each
+     * comparison is one statement, so refunds may be written meanwhile.
      */
     public List<BookDifference> differences() {
         return transactions.read(sql -> {
@@ -99,7 +98,7 @@ public final class BookAudit {
                         new BookDifference("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));
     }
 
-    /** Refunds that succeeded, but whose business row is missing or has another amount. */
+    /** Succeeded refunds whose booking is missing or has another amount. */
     private static List<BookDifference> successesWithoutRow(DSLContext sql) {
         Field<Long> booked = DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, DSL.inline(0L));
         Field<Long> moved = DSL.coalesce(confirmed(), REFUND_JOBS.AMOUNT_MINOR);
@@ -112,7 +111,7 @@ public final class BookAudit {
                 .fetch(row -> ofRefund(row.value1() + "/" + row.value2(), row.value3(), row.value4()));
     }
 
-    /** What a person confirmed to have moved, where that was not the ordered amount; null otherwise. */
+    /** The amount that an operator confirmed; null if none was given. */
     private static Field<Long> confirmed() {
         return DSL.field(DSL.select(REVIEW_RESOLUTIONS.MOVED_MINOR)
                 .from(REVIEW_RESOLUTIONS)
@@ -121,7 +120,7 @@ public final class BookAudit {
                 .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
     }
 
-    /** Business rows whose refund did not succeed, or of which there is none. */
+    /** Bookings whose refund is missing or did not succeed. */
     private static List<BookDifference> rowsWithoutSuccess(DSLContext sql) {
         return sql.select(
                         PAYMENT_REFUNDS.JOB_ID,

@@ -29,8 +29,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds refunds that nobody seems to care for, open ones and contradicted ones, so that their workflows can be
- * started or woken. Thread-safe.
+ * The sweep's queries: finds refunds whose workflow seems to be missing or stuck, so that it can be started or woken.
+ * Thread-safe.
  */
 public final class OverdueRefunds {
 
@@ -39,7 +39,10 @@ public final class OverdueRefunds {
     private final OrphanMatcher orphans;
     private final AtomicLong lastReview = new AtomicLong();
 
-    /** {@code unanswered}: how long it has been due, if an earlier pass woke it in vain and this process could claim it; else zero. */
+    /**
+     * An overdue refund. {@code unanswered} is how long it has been due, if an earlier sweep woke it without effect and
+     * this process could claim it; otherwise zero.
+     */
     public record Overdue(RefundRequest refund, Duration unanswered) {}
 
     /** {@code accounts}: as for {@link Claims}. */
@@ -50,13 +53,13 @@ public final class OverdueRefunds {
     }
 
     /**
-     * A page of overdue refunds, marked as swept: the next pass takes others, and these again after {@code after}. Each provider's have their
-     * turn in it, the longest left alone first, so that none is found late because others wait elsewhere.
-     * A refund whose row somebody is writing at this moment is passed over. That two instances get the same one does no harm.
+     * Returns a page of overdue refunds and marks them as swept, so that they are not returned again for {@code after}.
+     * Providers take turns within the page, each with its longest overdue first, so one provider's backlog does not
+     * delay the others. Locked rows are skipped. Two instances may get the same refund, which is harmless.
      *
-     * @param limit the longest page
-     * @param after how long a refund that is ready may be due before it is overdue; counted from the last pause or resume of
-     *     its provider if that is later, so that a long pause is not followed by a storm
+     * @param limit the page size
+     * @param after how long a ready refund may be due before it is overdue; counted from its provider's last pause or
+     *     resume if that is later, so that a long pause does not end in a flood of wake-ups
      */
     public List<Overdue> overdue(int limit, Duration after) {
         return mark(sql -> overdueIds(sql, limit, after));
@@ -89,18 +92,12 @@ public final class OverdueRefunds {
         return page.stream().map(Jobs::request).toList();
     }
 
-    /** Notes for whoever counts that an overdue refund had no workflow run and got one. Stores nothing. */
+    /** Reports to the metrics that the sweep started a workflow run for an overdue refund. Stores nothing. */
     public void started() {
         transactions.report(new MetricEvent.Swept());
     }
 
-    /**
-     * Matches what was told of a refund before anybody knew whose it was: by our key, or by the provider's id that we know by now. What is
-     * matched takes effect as a hint. Answers how many; two instances match each only once. Each call looks at the next part of what is
-     * nobody's, because of that there is no end where others refund through the same account.
-     *
-     * @param limit the most
-     */
+    /** Matches at most {@code limit} orphans to refunds and returns how many. See {@link OrphanMatcher}. */
     public int matchLater(int limit) {
         return orphans.matchNext(limit);
     }
@@ -108,8 +105,8 @@ public final class OverdueRefunds {
     private List<Overdue> mark(Function<DSLContext, List<Long>> page) {
         return transactions.write(sql -> {
             List<Long> ids = page.apply(sql);
-            // Locked by primary key and without waiting: the page itself is read without locks, which would stop
-            // claims.
+            // The page is read without locks, which would block claims. Its rows are then locked by primary key,
+            // without waiting.
             List<RefundJobsRecord> free = sql.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids))
                     .orderBy(REFUND_JOBS.ID)
@@ -133,8 +130,7 @@ public final class OverdueRefunds {
                 : Duration.ZERO;
     }
 
-    // A page of each and not one of all together: the server would read and sort all that is overdue, which is a whole
-    // backlog.
+    // One query for each queue: a combined query would read and sort the whole backlog.
     private static List<Long> overdueIds(DSLContext sql, int limit, Duration after) {
         Condition abandoned = REFUND_JOBS
                 .STATE
@@ -145,8 +141,7 @@ public final class OverdueRefunds {
                 .STATE
                 .eq(RefundState.READY.word())
                 .and(REFUND_JOBS.OVERDUE_FROM.le(DatabaseClock.in(after.negated())));
-        // By when they were swept, not by their leases: the oldest would come first each time, and those
-        // of a provider that nobody serves stay.
+        // Ordered by swept_at, not by lease. Otherwise the refunds of a provider without workers would fill every page.
         List<List<Long>> pages = Stream.concat(
                         Stream.of(longest(sql, abandoned, REFUND_JOBS.SWEPT_AT, limit)),
                         queues(sql, after).map(queue -> longest(sql, due.and(queue), REFUND_JOBS.OVERDUE_FROM, limit)))
@@ -183,14 +178,14 @@ public final class OverdueRefunds {
                 .fetch(REFUND_JOBS.ID);
     }
 
-    // Temporal takes only so many signals a run, and a closed refund gets a run each time: whoever was woken just now
-    // is left to it.
+    // Skips refunds that were just woken: Temporal limits the signals per run, and each wake-up of a closed refund
+    // starts a run.
     private static Condition isUnswept(Duration after) {
         return REFUND_JOBS.SWEPT_AT.isNull().or(REFUND_JOBS.SWEPT_AT.le(DatabaseClock.in(after.negated())));
     }
 
-    // Each a range of one index. A send that is paused waits for a person, not for a wake-up call; after a resume the
-    // time counts from there.
+    // Each condition is one index range. Paused sends are left out, and so are providers that were just paused or
+    // resumed.
     private static Stream<Condition> queues(DSLContext sql, Duration after) {
         List<String> paused = providers(sql, PROVIDER_SWITCHES.SENDS_PAUSED.isTrue());
         List<String> justChanged = providers(sql, PROVIDER_SWITCHES.CHANGED_AT.gt(DatabaseClock.in(after.negated())));

@@ -16,27 +16,26 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is switched for a provider, by operators and by ourselves. Every claim and every begin-call reads it, so that a pause holds for
- * each call that has not begun. Every change is recorded. Thread-safe.
+ * Stores each provider's pause and rate limit. Every claim and begin-call reads the pause, so it stops each send that
+ * has not begun. Every change is recorded. Thread-safe.
  */
 public final class ProviderControls {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public ProviderControls(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * How a provider is switched.
+     * A provider's current controls.
      *
      * @param provider its configured name
-     * @param sendsPaused whether no refund is sent to it; look-ups go on
-     * @param pauseReason why, in the words of whoever paused; null while sends are not paused
-     * @param callsPerSecond its budget as an operator set it; null: as configured
-     * @param changedBy who paused or resumed sends last, or switched anything first; null if nobody ever did
-     * @param changedAt when; null if nobody ever did
+     * @param sendsPaused whether sends are paused; look-ups continue
+     * @param pauseReason free text; null unless sends are paused
+     * @param callsPerSecond the rate limit set by an operator; null if the configured one applies
+     * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
+     * @param changedAt when that was; null if never changed
      */
     public record ProviderControl(
             String provider,
@@ -46,22 +45,22 @@ public final class ProviderControls {
             @Nullable String changedBy,
             @Nullable Instant changedAt) {
 
-        /** Nobody ever switched anything. */
+        /** The controls of a provider that were never changed. */
         static ProviderControl untouched(String provider) {
             return new ProviderControl(provider, false, null, null, null, null);
         }
 
         /**
-         * What is wanted.
+         * A change of the controls.
          *
-         * @param sendsPaused null: as it is
-         * @param callsPerSecond more than zero; null: as it is
+         * @param sendsPaused null leaves it unchanged
+         * @param callsPerSecond more than zero; null leaves it unchanged
          */
         public record Change(
                 @Nullable Boolean sendsPaused, @Nullable Double callsPerSecond) {}
 
         /**
-         * Who wants it and why, for the record.
+         * Who makes a change and why, for the audit log.
          *
          * @param who at most 128 characters
          * @param why at most 500 characters
@@ -69,12 +68,12 @@ public final class ProviderControls {
         public record By(String who, String why) {}
     }
 
-    /** How that provider is switched now; also for one that nobody knows. */
+    /** The provider's current controls; the defaults for an unknown provider. */
     public ProviderControl of(String provider) {
         return transactions.read(sql -> read(sql, provider));
     }
 
-    /** Changes what {@code change} names, and returns how the provider is switched then. */
+    /** Applies the change and returns the new controls. */
     public ProviderControl change(String provider, Change change, By by) {
         return transactions.write(sql -> change(sql, provider, change, by));
     }
@@ -85,9 +84,9 @@ public final class ProviderControls {
     }
 
     /**
-     * Pauses sends for a reason of our own, unless they are paused already: a person's reason stays.
+     * Pauses sends in the application's own name. An existing pause keeps its reason.
      *
-     * @return whether they were not
+     * @return whether this call paused them
      */
     public boolean pauseBecause(String reason, String provider) {
         return transactions.run(sql -> pauseBecause(sql, reason, provider));
@@ -103,14 +102,13 @@ public final class ProviderControls {
         return TransactionResult.commit(true);
     }
 
-    // The row is made by whoever switches first; an insert that finds it there changes nothing and its count is not
-    // asked for.
+    // The first change creates the row; later inserts change nothing.
     private static ProviderSwitchesRecord lock(DSLContext sql, String provider, By by) {
         var insert = sql.insertInto(PROVIDER_SWITCHES)
                 .set(PROVIDER_SWITCHES.PROVIDER, provider)
                 .set(PROVIDER_SWITCHES.CHANGED_BY, by.who())
                 .set(PROVIDER_SWITCHES.CHANGED_AT, DatabaseClock.NOW);
-        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
         return sql.selectFrom(PROVIDER_SWITCHES)
                 .where(PROVIDER_SWITCHES.PROVIDER.eq(provider))
@@ -149,10 +147,10 @@ public final class ProviderControls {
 
     private static ProviderControl read(DSLContext sql, String provider) {
         ProviderSwitchesRecord row = sql.fetchOne(PROVIDER_SWITCHES, PROVIDER_SWITCHES.PROVIDER.eq(provider));
-        return row == null ? ProviderControl.untouched(provider) : switched(row);
+        return row == null ? ProviderControl.untouched(provider) : toControl(row);
     }
 
-    private static ProviderControl switched(ProviderSwitchesRecord row) {
+    private static ProviderControl toControl(ProviderSwitchesRecord row) {
         @Nullable BigDecimal rate = row.getCallsPerSecond();
         return new ProviderControl(
                 row.getProvider(),

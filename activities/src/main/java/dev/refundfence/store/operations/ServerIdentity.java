@@ -20,8 +20,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the tables still live on the server on which they were first used, and what follows if not. A failover that loses commits can lose a
- * claim and the call that it had begun: sends wait on a new server until an operator adopts it, and look-ups go first for a while. Thread-safe.
+ * Detects that the tables have moved to another database server. A failover can lose a claim and the call that it
+ * began, so sends wait until an operator adopts the new server. {@link LostCommits} then puts look-ups first.
+ * Thread-safe.
  */
 public final class ServerIdentity {
 
@@ -30,12 +31,14 @@ public final class ServerIdentity {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public ServerIdentity(Transactions transactions) {
         this.transactions = transactions;
     }
 
-    /** Whether it is another server than the noted one. Never on MariaDB, which names no server. */
+    /**
+     * Whether the server differs from the recorded one. MariaDB has no server UUID, so a move between two MariaDB
+     * servers is not detected.
+     */
     public boolean isNew() {
         return transactions.read(ServerIdentity::isNew);
     }
@@ -54,7 +57,7 @@ public final class ServerIdentity {
         }
     }
 
-    /** The name of the database that answers now. */
+    /** The name of the connected database. */
     public DatabaseName databaseName() {
         return transactions.read(sql -> new DatabaseName(
                 sql.fetchSingle(DATABASE_ID).getId(),
@@ -68,32 +71,31 @@ public final class ServerIdentity {
     }
 
     /**
-     * Pauses sends to that provider if it is another server, unless they are paused already.
+     * Pauses sends to that provider if the server has changed.
      *
-     * @return whether they were not
+     * @return whether this call paused them
      */
     public boolean pauseIfNew(String provider) {
-        // Under the lock: else a look from before the adoption would pause what an operator has just resumed.
+        // Under the lock: otherwise a check from before the adoption could pause what an operator has just resumed.
         return transactions.run(sql -> isNew(sql, lock(sql))
                 ? ProviderControls.pauseBecause(sql, LostCommits.DATABASE_CHANGED, provider)
                 : TransactionResult.rollBack(false));
     }
 
     /**
-     * Takes this server for the one from now on, and lets sends go on that were paused because of it. Before that, every refund that was about
-     * to be sent is to be looked up first: what is known of it may be older than what was done. Also to be used where an older state was
-     * restored on the same server, which nothing here can notice.
+     * Records this server as the current one and resumes the sends that were paused because of the change. First turns
+     * every planned send into a look-up, because the refund may have been sent already. Also needed after restoring a
+     * backup on the same server, which cannot be detected.
      *
      * @return how many refunds are looked up instead of sent
      */
     public int adopt(By by) {
-        transactions.write(ServerIdentity::doubt);
+        transactions.write(ServerIdentity::recordAdoptionTime);
         // The server takes writes, and a backlog may need longer than a request's time limits.
         transactions.endRequest();
         List<Long> waiting = transactions.read(LostCommits::plannedSends);
         int turned = 0;
-        // By their ids, and a page at a time: a backlog is neither searched for again with each page nor locked at
-        // once.
+        // By id and in pages, so that a backlog is neither scanned repeatedly nor locked all at once.
         for (int from = 0; from < waiting.size(); from += PAGE) {
             List<Long> page = waiting.subList(from, Math.min(from + PAGE, waiting.size()));
             turned += transactions.write(sql -> LostCommits.lookUpBeforeSending(sql, REFUND_JOBS.ID.in(page)));
@@ -101,33 +103,33 @@ public final class ServerIdentity {
         return turned + transactions.write(sql -> adoptServer(sql, by));
     }
 
-    // Before the others are turned: whoever is accepted from now on is looked up first anyway.
-    private static int doubt(DSLContext sql) {
+    // Comes first, so that refunds accepted from now on start with a look-up.
+    private static int recordAdoptionTime(DSLContext sql) {
         var insert = sql.insertInto(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.ID, ONLY_ROW)
                 .set(DATABASE_IDENTITY.SERVER_UUID, name(sql))
                 .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
                 .set(DATABASE_IDENTITY.ADOPTED_AT, DatabaseClock.NOW);
-        // In words, because MariaDB does not read what jOOQ writes for MySQL.
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         return sql.execute("{0} ON DUPLICATE KEY UPDATE adopted_at = {1}", insert, DatabaseClock.NOW);
     }
 
-    private static boolean isNew(DSLContext sql, @Nullable DatabaseIdentityRecord noted) {
-        return noted != null && !noted.getServerUuid().equals(name(sql));
+    private static boolean isNew(DSLContext sql, @Nullable DatabaseIdentityRecord recorded) {
+        return recorded != null && !recorded.getServerUuid().equals(name(sql));
     }
 
     private static @Nullable DatabaseIdentityRecord lock(DSLContext sql) {
         return sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchOne();
     }
 
-    /** Empty where the server has no name for itself. */
+    /** Empty if the server has no UUID. */
     private static String name(DSLContext sql) {
         return Objects.requireNonNullElse(DatabaseChecks.serverUuid(sql), "");
     }
 
     private static int adoptServer(DSLContext sql, By by) {
         lock(sql);
-        // What turned ready since the pages.
+        // Refunds that became ready after the pages were read.
         int turned = LostCommits.lookUpBeforeSending(sql, DSL.noCondition());
         LostCommits.markClaimedSendsBegun(sql);
         sql.select(PROVIDER_SWITCHES.PROVIDER)

@@ -19,40 +19,39 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * The events that others are to be told of, for whoever tells them. One is never given out while an earlier one of the same refund waits;
- * refunds do not wait for each other. No lock is held while an event is told: taking it moves its next try ahead, so that it is due again if
- * whoever took it dies. Thread-safe, also with other processes on the same tables.
+ * Hands out outgoing events for delivery, in order within each refund; refunds do not wait for each other. No lock is
+ * held during delivery: taking an event postpones its next try, so it is due again if the sender dies. Thread-safe,
+ * also across processes.
  */
 public final class Outbox {
 
-    // Small transactions: a pruning never holds more than these rows' locks.
-    private static final int PAGE_OF_OLD_ONES = 1_000;
+    // Limits how many rows one pruning transaction locks.
+    private static final int PRUNE_PAGE = 1_000;
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public Outbox(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * An event that was taken from the outbox in order to tell it.
+     * An event taken from the outbox for delivery.
      *
      * @param id the same in every try
-     * @param type what it tells, as receivers see it
-     * @param happened when it became true; the events of one refund are in this order
-     * @param refund the refund as it stood then, JSON
+     * @param type the event type, as receivers see it
+     * @param happened when the change was made; the events of one refund are in this order
+     * @param refund the refund at that time, as JSON
      * @param tries how often it was taken, this time included
      * @param age how long ago its first try began, by the database's clock
      */
     public record OutgoingEvent(String id, String type, Instant happened, String refund, int tries, Duration age) {}
 
-    /** One try of an event: the how manieth says whether somebody else took the event since. */
+    /** One delivery try. Its number shows whether another sender has taken the event since. */
     public record Try(String eventId, int number) {}
 
     /**
-     * Events that are due, the longest due first, each to be told now. Nobody else gets them before {@code hold} is over. Empty only if none
-     * can be told now.
+     * Takes due events for delivery, the longest due first. No other sender gets them for {@code hold}. Empty only if
+     * none can be delivered now.
      */
     public List<OutgoingEvent> take(int atMost, Duration hold) {
         OutboxPage page;
@@ -62,7 +61,7 @@ public final class Outbox {
         return page.taken();
     }
 
-    /** It arrived, whoever else is trying it by now. The next one of its refund is due. */
+    /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
     public void delivered(String eventId) {
         transactions.write(sql -> {
             sql.update(OUTBOX_EVENTS)
@@ -72,36 +71,36 @@ public final class Outbox {
                     .setNull(OUTBOX_EVENTS.TROUBLE)
                     .where(OUTBOX_EVENTS.EVENT_ID.eq(eventId))
                     .execute();
-            return callNext(sql, eventId);
+            return makeNextDue(sql, eventId);
         });
     }
 
-    /** It did not arrive and is due again later, unless somebody took it since or it arrived all the same. */
-    public void later(Try failed, String trouble, Duration delay) {
+    /** Schedules a retry, unless the event has been taken again or delivered since. */
+    public void later(Try failed, String error, Duration delay) {
         transactions.write(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
-                .set(OUTBOX_EVENTS.TROUBLE, trouble)
+                .set(OUTBOX_EVENTS.TROUBLE, error)
                 .where(isNewest(failed))
                 .execute());
     }
 
     /**
-     * It did not arrive and is not tried any more, unless somebody took it since or it arrived all the same. The next one of its refund is
-     * due: what a receiver never took must not keep the rest from it.
+     * Gives the event up, unless it has been taken again or delivered since. The refund's next event becomes due, so
+     * that one undeliverable event does not block the rest.
      */
-    public void dead(Try failed, String trouble) {
+    public void dead(Try failed, String error) {
         transactions.write(sql -> {
             int given = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
-                    .set(OUTBOX_EVENTS.TROUBLE, trouble)
+                    .set(OUTBOX_EVENTS.TROUBLE, error)
                     .where(isNewest(failed))
                     .execute();
-            return given == 0 ? 0 : callNext(sql, failed.eventId());
+            return given == 0 ? 0 : makeNextDue(sql, failed.eventId());
         });
     }
 
-    /** Forgets what is older, whatever became of it, a page at a time. Answers how many. */
+    /** Deletes older events, delivered or not, a page at a time. Returns how many. */
     public int prune(Duration older) {
         int all = 0;
         int page;
@@ -109,15 +108,15 @@ public final class Outbox {
             page = transactions.write(sql -> sql.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(older.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
-                    .limit(PAGE_OF_OLD_ONES)
+                    .limit(PRUNE_PAGE)
                     .execute());
             all += page;
-        } while (page == PAGE_OF_OLD_ONES);
+        } while (page == PRUNE_PAGE);
         return all;
     }
 
-    // All behind it and not only the next: which one is next is found when they are taken.
-    private static int callNext(DSLContext sql, String eventId) {
+    // Makes all the refund's untried events due; take() picks the first of them.
+    private static int makeNextDue(DSLContext sql, String eventId) {
         OutboxEvents over = OUTBOX_EVENTS.as("over_now");
         OutboxEvents behind = OUTBOX_EVENTS.as("behind");
         return sql.update(over.join(behind).on(behind.JOB_ID.eq(over.JOB_ID)))
@@ -137,9 +136,9 @@ public final class Outbox {
     }
 
     /**
-     * A page of events that are due, inside the caller's transaction.
+     * One page of due events, taken in the caller's transaction.
      *
-     * @param taken of each refund the first one that waits: to be told now
+     * @param taken the due events that are first in line for their refund
      * @param isLast whether nothing else is due
      */
     private record OutboxPage(List<OutgoingEvent> taken, boolean isLast) {
@@ -157,8 +156,8 @@ public final class Outbox {
                             event -> first(firsts, event).getId().equals(event.getId())));
             List<OutboxEventsRecord> taken = Objects.requireNonNull(areFirst.get(true));
             hold(sql, taken, held);
-            // The others are called when the one before them is over; by themselves they come again when that one does.
-            putOff(sql, Objects.requireNonNull(areFirst.get(false)), event -> {
+            // The others become due when the event before them ends, and at the latest at its next try.
+            postpone(sql, Objects.requireNonNull(areFirst.get(false)), event -> {
                 Instant before = first(firsts, event).getNextTryAt();
                 return before.isAfter(held) ? before : held;
             });
@@ -177,8 +176,8 @@ public final class Outbox {
         }
 
         /**
-         * The first waiting event of each of these refunds. Read without locks, and after the due ones were locked: if one of these is ending at
-         * this moment, then whoever ends it has yet to call the next one, and waits for us to do so.
+         * The first waiting event of each refund. Read without locks, after the due events were locked. If a first
+         * event is ending right now, its transaction waits for our locks and then makes the next one due.
          */
         private static Map<Long, OutboxEventsRecord> firsts(DSLContext sql, List<OutboxEventsRecord> due) {
             return sql
@@ -209,7 +208,7 @@ public final class Outbox {
                     .execute();
         }
 
-        private static void putOff(
+        private static void postpone(
                 DSLContext sql, List<OutboxEventsRecord> behind, Function<OutboxEventsRecord, Instant> until) {
             behind.stream()
                     .collect(Collectors.groupingBy(until))

@@ -11,7 +11,10 @@ import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Outgoing events. Each is written in the transaction that makes it true, and delivered later, at least once. */
+/**
+ * Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least
+ * once.
+ */
 public final class RefundEvent {
     private RefundEvent() {}
 
@@ -27,8 +30,8 @@ public final class RefundEvent {
                 row.getUpdatedAt());
     }
 
-    // As callers see a refund: what says nothing is left out. No reason and no metadata: callers may have written
-    // personal data there, and events go to many.
+    // Null fields are omitted. Reason and metadata are left out, because they may hold personal data and events have
+    // many receivers.
     private static String payload(RefundJobsRecord row, @Nullable Money moved) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();

@@ -14,30 +14,29 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** What operators see of events that did not arrive, and do about them. Thread-safe. */
+/** Lets operators list undelivered events and retry dead ones. Thread-safe. */
 public final class UndeliveredEvents {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public UndeliveredEvents(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * An event that has not arrived, as the desk lists it.
+     * An undelivered event, as the review API lists it.
      *
      * @param id its row
      * @param eventId its webhook-id
-     * @param type what it tells
-     * @param scope whose refund it tells of
-     * @param operationKey which one
-     * @param happenedAt when it became true
-     * @param tries how often it was tried; since it was sent once more, if it was
+     * @param type the event type
+     * @param scope the scope of its refund
+     * @param operationKey the operation key of its refund
+     * @param happenedAt when the change was made
+     * @param tries the number of tries since it was created or last redriven
      * @param trouble why the last try failed; null if none did
      * @param nextTryAt when it is due; null if it is dead
      * @param deadAt when it was given up; null if it is still tried
-     * @param redrivenBy who had it sent once more; null if nobody did, and so the two after it
+     * @param redrivenBy the operator who last redrove it; null if never redriven, as are the next two
      * @param redrivenAt when
      * @param redriveReason why
      */
@@ -56,7 +55,7 @@ public final class UndeliveredEvents {
             @Nullable Instant redrivenAt,
             @Nullable String redriveReason) {}
 
-    /** Events that are still to be told, in the order in which they are due. {@code after}: where the page before ended; null for the first. */
+    /** Events still to be delivered, in the order in which they are due. {@code after} is null for the first page. */
     public List<UndeliveredEvent> waiting(@Nullable PageCursor after, int limit) {
         return page(OUTBOX_EVENTS.NEXT_TRY_AT, after, limit);
     }
@@ -67,11 +66,9 @@ public final class UndeliveredEvents {
     }
 
     /**
-     * Has dead events told once more, as if they were new; later ones of the same refund that did not go yet wait for them. Passes over
-     * those that are not dead, so that it may be repeated.
+     * Makes dead events due again with their tries reset; later undelivered events of the same refund wait for them.
+     * Skips events that are not dead, so it is idempotent.
      *
-     * @param operator who wants it
-     * @param reason why, in words for people
      * @return how many were dead
      */
     public int redrive(List<String> eventIds, String operator, String reason) {
@@ -88,7 +85,7 @@ public final class UndeliveredEvents {
                 .execute());
     }
 
-    /** {@code since}: set in those that are wanted, and the order of the list. */
+    /** Lists the events whose column {@code since} is set, ordered by it. */
     private List<UndeliveredEvent> page(Field<Instant> since, @Nullable PageCursor after, int limit) {
         Condition behind = after == null
                 ? DSL.noCondition()

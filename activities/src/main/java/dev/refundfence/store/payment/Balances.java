@@ -19,12 +19,16 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a payment is promised and given back. Each change is one conditional statement, in the transaction of the refund that it
- * belongs to, and always the last lock that it takes: job, attempt, payment.
+ * Keeps a payment's reserved and refunded amounts. Accepting a refund reserves its amount. Only two things free it:
+ * {@link #book} when the refund succeeds, and {@link #release} when it fails or is cancelled. An unknown outcome or a
+ * review keeps it reserved.
+ *
+ * <p>Each change of the balance is one conditional UPDATE in the transaction of the refund's transition. The lock order
+ * is job, attempt, payment.
  */
 public final class Balances {
 
-    /** What a business row takes from its payment's balance, in the payment's currency. */
+    /** How much a row of {@code payment_refunds} takes from the balance, in the payment's currency. */
     public static final Field<Long> COUNTED = DSL.coalesce(PAYMENT_REFUNDS.COUNTED_MINOR, PAYMENT_REFUNDS.AMOUNT_MINOR);
 
     private Balances() {}
@@ -33,12 +37,15 @@ public final class Balances {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
-    /** The payment; null if this caller has none of that name. Only what never changes may be decided on. */
+    /**
+     * Reads the payment without a lock, so decide only on its immutable columns. Null if this caller has no such
+     * payment.
+     */
     static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
 
-    /** The payment is disputed or has no room. It rolls its transaction back. */
+    /** The payment is disputed or has too little left. Rolls the transaction back. */
     public static final class NotReservedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -81,7 +88,10 @@ public final class Balances {
         return rows == 1;
     }
 
-    /** Books and returns what moved, also beyond what was captured: that is the excess. {@code reserved} is used up, in minor units. */
+    /**
+     * Books and returns the amount that moved, and frees {@code reserved} minor units. Anything above the captured
+     * amount becomes the payment's excess.
+     */
     public static Money book(DSLContext sql, RefundJobsRecord job, Money moved, long reserved) {
         // No exchange rate is known, so money of another currency counts as what was ordered.
         boolean foreign = !moved.currency().equals(job.getCurrency());
@@ -102,13 +112,13 @@ public final class Balances {
         return moved;
     }
 
-    /** What was booked for that refund, also if it came back later; null if nothing was. */
+    /** The amount booked for that refund, even if it was returned later; null if none. */
     public static Field<Long> booked(Field<Long> jobId) {
         return DSL.field(
                 DSL.select(PAYMENT_REFUNDS.AMOUNT_MINOR).from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(jobId)));
     }
 
-    /** The currency of what was booked; null unless it is another than the ordered one. */
+    /** The booked currency; null unless it differs from the ordered one. */
     public static Field<String> otherCurrency(Field<Long> jobId) {
         return DSL.field(DSL.select(PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)
@@ -116,12 +126,12 @@ public final class Balances {
                 .and(PAYMENT_REFUNDS.COUNTED_MINOR.isNotNull()));
     }
 
-    /** Takes the promise back. Only on proof that nothing moved. */
+    /** Frees the reserved amount. Only on proof that no money moved. */
     public static void release(DSLContext sql, RefundJobsRecord job) {
         shift(sql, job, job.getAmountMinor(), 0);
     }
 
-    /** Notes that what was booked came back: the payment may be refunded by as much again. Answers how much it was. */
+    /** Records that a booked refund was returned, which makes its amount refundable again. Returns that amount. */
     public static Money reopen(DSLContext sql, RefundJobsRecord job) {
         int rows = sql.update(PAYMENT_REFUNDS)
                 .set(PAYMENT_REFUNDS.RETURNED_AT, DatabaseClock.NOW)
@@ -130,7 +140,7 @@ public final class Balances {
                 .execute();
         if (rows != 1) {
             throw new IllegalStateException(
-                    "the business row of refund " + key(job) + " is missing: run ./refunds verify");
+                    "the booking of refund " + key(job) + " is missing: run ./refunds verify");
         }
         var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)
@@ -140,9 +150,9 @@ public final class Balances {
         return new Money(booked.value2(), booked.value3());
     }
 
-    // The excess is always what is promised and given back beyond what was captured, and nothing else. If it stayed
-    // when a promise is taken back, the payment would offer room that it does not have. It is the first assignment
-    // because MySQL evaluates them from left to right: it must see the sums of before.
+    // The excess (reserved plus refunded, above captured) is recomputed on every change. If it stayed after a release,
+    // the payment would offer room that it does not have. It is assigned first, because MySQL evaluates assignments
+    // from left to right and it needs the old sums.
     private static void shift(DSLContext sql, RefundJobsRecord job, long released, long refunded) {
         int rows = PlainSql.execute(
                 sql,

@@ -9,7 +9,10 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import org.jooq.DSLContext;
 
-/** Keeps {@code payments.disputed} in step with what providers tell, in whatever order events and registration come. */
+/**
+ * Keeps {@code payments.disputed} in line with providers' dispute webhooks, in whatever order they and the payment
+ * arrive.
+ */
 public final class Disputes {
     private Disputes() {}
 
@@ -17,7 +20,7 @@ public final class Disputes {
     public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute));
-        } catch (DuplicateKeyException toldBefore) {
+        } catch (DuplicateKeyException duplicate) {
             return false;
         }
     }
@@ -32,7 +35,7 @@ public final class Disputes {
                 .set(PAYMENT_DISPUTES.HEARD_AT, DatabaseClock.NOW)
                 .execute();
         boolean open = isOpen(sql, payment);
-        // An old event of a dispute that is won must not take off a mark that the caller has set since.
+        // A late webhook of a dispute that was already won must not clear a flag that the caller has set since.
         return (open || dispute.won()) && mark(sql, payment, open);
     }
 
@@ -42,13 +45,13 @@ public final class Disputes {
     }
 
     private static boolean isOpen(DSLContext sql, Payment.At payment) {
-        var told = sql.selectFrom(PAYMENT_DISPUTES)
+        var disputes = sql.selectFrom(PAYMENT_DISPUTES)
                 .where(PAYMENT_DISPUTES.PROVIDER.eq(payment.provider()))
                 .and(PAYMENT_DISPUTES.PROVIDER_ACCOUNT.eq(payment.account()))
                 .and(PAYMENT_DISPUTES.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
-        // The lock waits for an event that is being stored. MariaDB does not read jOOQ's FOR SHARE.
+        // The lock waits for a dispute that is being stored. MariaDB does not support jOOQ's FOR SHARE.
         return sql
-                .resultQuery("{0} LOCK IN SHARE MODE", told)
+                .resultQuery("{0} LOCK IN SHARE MODE", disputes)
                 .coerce(PAYMENT_DISPUTES)
                 .fetchGroups(PAYMENT_DISPUTES.DISPUTE_ID, PAYMENT_DISPUTES.WON)
                 .values()

@@ -5,7 +5,7 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.Scope;
 
 /**
- * What was captured: a payment of one caller, as it never changes once registered.
+ * A caller's captured payment. It never changes once registered.
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
@@ -23,7 +23,7 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
      */
     public record At(String provider, String account, String providerPaymentId) {}
 
-    /** Refuses a malformed id and an impossible amount with an {@link IllegalArgumentException}. */
+    /** Throws {@link IllegalArgumentException} for a malformed id or an amount out of range. */
     public Payment {
         if (!OperationKey.isValid(paymentId)) {
             throw new IllegalArgumentException("payment_id must be " + OperationKey.RULE);

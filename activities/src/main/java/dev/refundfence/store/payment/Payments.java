@@ -19,7 +19,6 @@ public final class Payments {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public Payments(Transactions transactions) {
         this.transactions = transactions;
     }
@@ -28,10 +27,10 @@ public final class Payments {
      * A registered payment and its balance, in minor units of its currency.
      *
      * @param payment what was captured
-     * @param reservedMinor promised to refunds that are not closed
-     * @param refundedMinor given back
-     * @param excessMinor of what was given back, how much was more than the payment had room for
-     * @param disputed whether it accepts no refund now
+     * @param reservedMinor reserved for open refunds
+     * @param refundedMinor refunded and not returned
+     * @param excessMinor by how much reserved plus refunded exceeds the captured amount
+     * @param disputed if true, the payment accepts no refund
      */
     public record StoredPayment(
             Payment payment, long reservedMinor, long refundedMinor, long excessMinor, boolean disputed) {
@@ -55,13 +54,13 @@ public final class Payments {
         }
     }
 
-    /** What registering a payment answers. */
+    /** The result of registering a payment. */
     public sealed interface RegisterAnswer {
 
         /** Stored now. */
         record Registered(StoredPayment payment) implements RegisterAnswer {}
 
-        /** The same payment was registered before; this is how it stands. */
+        /** The same payment was already registered. */
         record Same(StoredPayment payment) implements RegisterAnswer {}
 
         /** The id is taken by a payment that differs. Nothing was changed. */
@@ -70,7 +69,7 @@ public final class Payments {
         /** The provider's payment is registered already, as {@code paymentId}; null if by another caller. Nothing was stored. */
         record RegisteredAs(@Nullable String paymentId) implements RegisterAnswer {
 
-            /** The same for the caller. */
+            /** The explanation for the caller. */
             public String message() {
                 if (paymentId == null) {
                     return "provider_payment_id is registered by another caller; only its owner can refund a payment";
@@ -80,14 +79,14 @@ public final class Payments {
             }
         }
 
-        /** The provider's payment id or the currency is impossible; {@code fault} says why. Nothing was stored. */
+        /** The provider's payment id or the currency is invalid; {@code fault} says why. Nothing was stored. */
         record Malformed(PaymentRefusal code, String fault) implements RegisterAnswer {}
 
         /** No provider of this name is configured here. Nothing was stored. */
         record ProviderUnknown(String provider) implements RegisterAnswer {}
     }
 
-    /** Stores the payment, or says what its id already stands for. May be called again with the same payment. */
+    /** Stores the payment, or returns what is already stored under its id. Idempotent. */
     public RegisterAnswer register(Payment payment) {
         try {
             return transactions.write(sql -> insert(sql, payment));
@@ -100,7 +99,7 @@ public final class Payments {
         }
     }
 
-    /** Null if its owner is another caller. */
+    /** Null if the payment belongs to another caller. */
     private @Nullable String idOf(Payment payment) {
         return transactions
                 .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
@@ -113,15 +112,15 @@ public final class Payments {
                 .orElse(null);
     }
 
-    /** The payment and its balance as they stand; empty if this caller has none of that id. */
+    /** The payment with its current balance; empty if this caller has no such payment. */
     public Optional<StoredPayment> find(Scope scope, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> Balances.find(sql, scope.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
     /**
-     * Says whether the payment is disputed: then it accepts no new refund and none of its refunds is sent. The payment as it stands now;
-     * empty if this caller has none of that id.
+     * Sets or clears the dispute flag. A disputed payment accepts no new refund, and none of its refunds is sent.
+     * Returns the updated payment; empty if this caller has no such payment.
      */
     public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
         return transactions.write(sql -> {

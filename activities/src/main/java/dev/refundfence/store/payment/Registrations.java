@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes payments in for callers, by whatever door they come. The same payment gets the same answer, also when another account was
- * configured meanwhile. Thread-safe.
+ * Validates and registers callers' payments, for HTTP and Temporal alike. Repeating a registration succeeds even if the
+ * configured account has changed. Thread-safe.
  */
 public final class Registrations {
 
@@ -21,10 +21,11 @@ public final class Registrations {
     private final BiConsumer<String, String> requirePaymentId;
 
     /**
-     * Over {@code payments}.
+     * Both functions take a provider's name first.
      *
-     * @param accounts the configured account of a provider by its name; null for one that is not configured here
-     * @param requirePaymentId refuses, with an {@link IllegalArgumentException}, what a configured provider has no payments of: its name, and the id
+     * @param accounts returns the configured account; null if the provider is not configured
+     * @param requirePaymentId throws {@link IllegalArgumentException} if the id is not a valid payment id of that
+     *     provider
      */
     public Registrations(
             Payments payments,
@@ -35,7 +36,10 @@ public final class Registrations {
         this.requirePaymentId = requirePaymentId;
     }
 
-    /** Registers the payment, or says what its id stands for. May be called again, also after a {@link CommitUnknownException}. */
+    /**
+     * Registers the payment, or returns what is already stored. Idempotent, also after a
+     * {@link CommitUnknownException}.
+     */
     public RegisterAnswer register(PaymentRequest request) {
         String currency = request.captured().currency();
         if (!Money.isInUse(currency)) {
@@ -69,7 +73,7 @@ public final class Registrations {
                 .orElse(refusal);
     }
 
-    // Whoever names no account means the one that the payment has, whatever is configured by now.
+    // A request without an account matches the stored account, whatever is configured now.
     private static boolean isTheSame(PaymentRequest request, StoredPayment stored) {
         String account = request.at().account() == null
                 ? stored.payment().at().account()

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is known about one refund, for people. All times are the database's, in UTC; amounts are in minor units.
+ * Everything stored about one refund, for display. Times are the database's, in UTC; amounts are in minor units.
  *
  * @param refund its row
  * @param claims every claim, oldest first
- * @param evidence everything that was heard, in the order of storing
+ * @param evidence every observation, in the order of storing
  * @param transitions every change of its state, oldest first
- * @param resolutions what people decided or proposed, oldest first
+ * @param resolutions what operators proposed or applied, oldest first
  */
 public record RefundDetails(
         Refund refund,
@@ -21,7 +21,6 @@ public record RefundDetails(
         List<Transition> transitions,
         List<Resolved> resolutions) {
 
-    /** Takes copies. */
     public RefundDetails {
         claims = List.copyOf(claims);
         evidence = List.copyOf(evidence);
@@ -29,7 +28,10 @@ public record RefundDetails(
         resolutions = List.copyOf(resolutions);
     }
 
-    /** The row of {@code refund_jobs}. {@code movedMinor}: what was booked, which may be another amount than the ordered one; null if nothing was. {@code movedCurrency}: null unless that was in another currency. */
+    /**
+     * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the ordered one;
+     * null if nothing was booked. {@code movedCurrency} is null unless it differs from the ordered currency.
+     */
     public record Refund(
             String operationKey,
             String scope,

@@ -30,16 +30,16 @@ import org.jooq.SelectField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Looks refunds up for people and for their callers. Nothing decides from what is read here. Thread-safe. */
+/** Reads refunds for operators and callers. No decision is based on these reads. Thread-safe. */
 public final class RefundQueries {
 
-    /** The longest page. */
+    /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
 
-    // A refund with more than this in one list is itself a fault to be looked at in the database.
-    private static final int MOST = 1_000;
+    // The most rows in one list of the details. More than this indicates a fault; inspect the database then.
+    private static final int MAX_DETAIL_ROWS = 1_000;
 
-    /** The newest that the provider told of a refund. */
+    /** The newest bank reference that the provider reported for a refund. */
     private static final Field<String> BANK_REFERENCE = DSL.field(DSL.select(PROVIDER_OBSERVATIONS.BANK_REFERENCE)
             .from(PROVIDER_OBSERVATIONS)
             .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
@@ -48,7 +48,7 @@ public final class RefundQueries {
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
 
-    /** A refund's row as people see it, as one column. */
+    /** Selects a {@link RefundDetails.Refund} as one field. */
     private static final SelectField<RefundDetails.Refund> REFUND = DSL.row(
                     REFUND_JOBS.OPERATION_KEY,
                     REFUND_JOBS.SCOPE,
@@ -76,22 +76,21 @@ public final class RefundQueries {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public RefundQueries(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * Which refunds, newest first.
+     * Selects a page of refunds, newest first.
      *
-     * @param scope whose
+     * @param scope the caller
      * @param state only those in this state; null for all
      * @param paymentId only those of this payment; null for all
      * @param provider only those of this provider; null for all
      * @param providerRefundId only those that the provider knows by this id; null for all
-     * @param bankReference only those that the customer's bank knows by this; null for all
-     * @param before only those older than the one with this number; null for the first page
-     * @param limit the longest page, 1 to {@link #LONGEST_PAGE}
+     * @param bankReference only those with this bank reference; null for all
+     * @param before only those with a lower id; null for the first page
+     * @param limit the page size, 1 to {@link #LONGEST_PAGE}
      */
     public record Page(
             Scope scope,
@@ -103,11 +102,11 @@ public final class RefundQueries {
             @Nullable Long before,
             int limit) {}
 
-    /** What a page holds; {@code next} is where the next one goes on, null on the last. */
+    /** A page. {@code next} is the {@code before} of the next page; null on the last. */
     public record Listing(
             List<RefundDetails.Refund> items, @Nullable Long next) {}
 
-    /** The refund as it stands; null if this caller has none of that key. */
+    /** The refund; null if this caller has none with that key. */
     public RefundDetails.@Nullable Refund find(RefundKey key) {
         return transactions.read(
                 sql -> sql.select(REFUND).from(REFUND_JOBS).where(Jobs.is(key)).fetchOne(Record1::value1));
@@ -121,7 +120,7 @@ public final class RefundQueries {
         });
     }
 
-    /** The request that a refund came from, for whoever wakes its workflow. */
+    /** The refund's request, for waking its workflow. */
     public RefundRequest request(long jobId) {
         return transactions.read(sql -> Jobs.request(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId))));
     }
@@ -134,16 +133,15 @@ public final class RefundQueries {
 
     /** A page of a caller's refunds. */
     public Listing list(Page page) {
-        // One more than asked for tells whether another page follows.
+        // One extra row shows whether another page follows.
         Map<Long, RefundDetails.Refund> found = transactions.read(sql -> sql.select(REFUND_JOBS.ID, REFUND)
                 .from(REFUND_JOBS)
                 .where(which(page))
                 .orderBy(REFUND_JOBS.ID.desc())
                 .limit(page.limit() + 1)
                 .fetchMap(Record2::value1, Record2::value2));
-        List<Long> numbers = found.keySet().stream().limit(page.limit()).toList();
-        return new Listing(
-                numbers.stream().map(found::get).toList(), found.size() > page.limit() ? numbers.getLast() : null);
+        List<Long> ids = found.keySet().stream().limit(page.limit()).toList();
+        return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }
 
     private static Condition which(Page page) {
@@ -198,7 +196,7 @@ public final class RefundQueries {
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
-                .limit(MOST)
+                .limit(MAX_DETAIL_ROWS)
                 .fetch(Records.mapping(RefundDetails.Claim::new));
     }
 
@@ -223,7 +221,7 @@ public final class RefundQueries {
                 .from(PROVIDER_OBSERVATIONS)
                 .where(ObservationLog.isAbout(jobId))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
-                .limit(MOST)
+                .limit(MAX_DETAIL_ROWS)
                 .fetch(Records.mapping(RefundDetails.Observation::new));
     }
 
@@ -239,7 +237,7 @@ public final class RefundQueries {
                 .from(REFUND_TRANSITIONS)
                 .where(REFUND_TRANSITIONS.JOB_ID.eq(jobId))
                 .orderBy(REFUND_TRANSITIONS.ID)
-                .limit(MOST)
+                .limit(MAX_DETAIL_ROWS)
                 .fetch(Records.mapping(RefundDetails.Transition::new));
     }
 
@@ -262,9 +260,9 @@ public final class RefundQueries {
                 .join(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(jobId))
-                // The newest is the one to approve: it must not be cut off.
+                // The newest is the one to approve, so the limit must not drop it.
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                .limit(MOST)
+                .limit(MAX_DETAIL_ROWS)
                 .fetch(Records.mapping(RefundDetails.Resolved::new))
                 .reversed();
     }

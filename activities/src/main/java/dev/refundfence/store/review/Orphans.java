@@ -14,15 +14,18 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Evidence that belongs to no refund of ours and that nothing has explained. */
+/** Orphans: evidence that matches none of our refunds and is not yet explained. */
 public final class Orphans {
     private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
 
-    // Somebody else's refund that moved no money in the end.
-    private static final Condition CAME_TO_NOTHING =
+    // Another system's refund that moved no money in the end.
+    private static final Condition MOVED_NO_MONEY =
             SAME.KIND.eq("event").and(SAME.PROVIDER_KEY.isNull()).and(SAME.STATUS_WORD.in("failed", "canceled"));
 
-    /** Of a row of {@code provider_observations}. What explains one report of a provider's refund explains all of them. */
+    /**
+     * Selects the open orphans in {@code provider_observations}. Once one observation of a provider's refund is
+     * explained, all are.
+     */
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
             .JOB_ID
             .isNull()
@@ -35,24 +38,24 @@ public final class Orphans {
                     .where(SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
                     .and(SAME.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
                     .and(SAME.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
-                    .and(CAME_TO_NOTHING.or(isDismissed(SAME))));
+                    .and(MOVED_NO_MONEY.or(isDismissed(SAME))));
 
     private Orphans() {}
 
     /**
-     * What a provider told of a refund that is none of ours.
+     * A provider's report of a refund that is not ours.
      *
      * @param id the observation
-     * @param provider who told it
+     * @param provider the provider's name
      * @param account the merchant account it belongs to
-     * @param kind by which door it came
+     * @param kind the value of {@code provider_observations.kind}
      * @param providerKey the merchant reference that it names; null if none
      * @param providerRefundId the provider's id that it names; null if none was understood
-     * @param statusWord the provider's word for how it stands; null if none
+     * @param statusWord the provider's status; null if none
      * @param amountMinor what it says was refunded, in minor units; null if it does not say
      * @param currency of that amount; null with it
-     * @param heardAt when
-     * @param payload its words, cut after {@link Reviews#LONGEST_PAYLOAD} characters
+     * @param heardAt when it was stored
+     * @param payload truncated to {@link Reviews#LONGEST_PAYLOAD} characters
      */
     public record Orphan(
             long id,

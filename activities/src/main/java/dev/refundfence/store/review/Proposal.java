@@ -5,13 +5,13 @@ import dev.refundfence.refund.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person proposes.
+ * A resolution that an operator proposes.
  *
- * @param seen the refund as the person saw it: in review, or failed
+ * @param seen the refund's state and attempt as the operator saw them
  * @param resolution what is to be done
- * @param grounds what it rests on
+ * @param grounds the evidence and the reason
  * @param moved what moved; null unless it is {@code confirm_succeeded}
- * @param proposedBy the person's name, at most 128 characters
+ * @param proposedBy the operator's name, at most 128 characters
  */
 public record Proposal(
         ExpectedVersion seen,
@@ -29,10 +29,10 @@ public record Proposal(
     }
 
     /**
-     * What it rests on; both at most 1000 characters.
+     * The justification; both parts have at most 1000 characters.
      *
      * @param evidence where the proof is to be found
-     * @param reason words for people
+     * @param reason free text
      */
     public record Grounds(String evidence, String reason) {}
 

@@ -11,10 +11,13 @@ import dev.refundfence.store.database.DatabaseClock;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of {@code review_resolutions}. Written under the lock of the refund's row. */
+/** A stored proposal: a row of {@code review_resolutions}. Written under the refund's row lock. */
 record ProposedResolution(long id, Proposal proposal) {
 
-    /** What this very person proposed before in these very words, about this attempt; null if nothing. A request may be repeated. */
+    /**
+     * An identical earlier proposal by the same operator for the same attempt; null if none. Makes proposing
+     * idempotent.
+     */
     static @Nullable ReviewResolutionsRecord same(DSLContext sql, Proposal proposal) {
         Proposal.Moved moved = proposal.moved();
         return sql.selectFrom(REVIEW_RESOLUTIONS)
@@ -40,7 +43,6 @@ record ProposedResolution(long id, Proposal proposal) {
                 REVIEW_RESOLUTIONS.JOB_ID.eq(row.getJobId()).and(REVIEW_RESOLUTIONS.ID.gt(row.getId())));
     }
 
-    /** Stores what is proposed. */
     static ProposedResolution add(DSLContext sql, Proposal proposal) {
         Proposal.Moved moved = proposal.moved();
         long id = sql.insertInto(REVIEW_RESOLUTIONS)
@@ -66,8 +68,8 @@ record ProposedResolution(long id, Proposal proposal) {
     }
 
     /**
-     * Where the refund stood when this was proposed: where the first change since then led it away from, or where it stands now. The
-     * attempt alone does not tell, because a resolution leaves it as it is.
+     * The refund's state when this was proposed: the from-state of the first transition since, or else its current
+     * state. The attempt does not show a change, because resolutions do not raise it.
      */
     static RefundState stateSeen(DSLContext sql, ReviewResolutionsRecord row, RefundState now) {
         String left = sql.select(REFUND_TRANSITIONS.FROM_STATE)
@@ -80,7 +82,7 @@ record ProposedResolution(long id, Proposal proposal) {
         return left == null ? now : RefundState.of(left);
     }
 
-    /** {@code state}: where the refund stood when this was proposed. */
+    /** {@code state} is the refund's state when this was proposed. */
     static ProposedResolution of(ReviewResolutionsRecord row, RefundState state) {
         Resolution resolution = Resolution.of(row.getResolution());
         Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
@@ -96,7 +98,7 @@ record ProposedResolution(long id, Proposal proposal) {
                         row.getProposedBy()));
     }
 
-    /** Notes that it is done; {@code approver} is null where no second person was asked. */
+    /** Marks it as applied. {@code approver} is null if no approval was needed. */
     void markApplied(DSLContext sql, @Nullable String approver) {
         int rows = sql.update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.APPROVED_BY, approver)

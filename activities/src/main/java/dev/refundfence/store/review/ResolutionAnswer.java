@@ -6,19 +6,19 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
 
-/** What a person's resolution answers, at its proposal and again at its approval. */
+/** The result of proposing or approving a resolution. */
 public sealed interface ResolutionAnswer {
 
-    /** It is done. {@code id}: the resolution's. */
+    /** Applied now. {@code id} is the resolution's id. */
     record Applied(long id, RefundStatus status) implements ResolutionAnswer {}
 
-    /** It was done before: this very approval, whose answer was lost, or another person's. */
+    /** Applied earlier, by the same request or by another operator. */
     record AlreadyApplied(long id, RefundStatus status) implements ResolutionAnswer {}
 
-    /** It could be done now and waits for another person. */
+    /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}
 
-    /** The refund is not any more what the person saw, or it has unread evidence: look again. */
+    /** The refund has changed since the operator saw it, or it has unread evidence. */
     record ReviewChanged(RefundState state, Attempt attempt) implements ResolutionAnswer {}
 
     /** A send may still be carried out. */
@@ -33,13 +33,13 @@ public sealed interface ResolutionAnswer {
     /** The provider said that another currency moved than was ordered, and the proposal names none. */
     record OtherMoneyMoved(Money moved) implements ResolutionAnswer {}
 
-    /** The database may have lost a send of this refund, and the provider was not asked since. */
+    /** The database may have lost a send of this refund, and it has not been looked up since. */
     record LookUpFirst() implements ResolutionAnswer {}
 
-    /** The refund's provider is not configured here, so its promises cannot be checked. */
+    /** The refund's provider is not configured here, so its contract cannot be checked. */
     record ProviderUnknown(String provider) implements ResolutionAnswer {}
 
-    /** Nobody approves what he proposed himself. */
+    /** Operators cannot approve their own proposals. */
     record OwnResolution() implements ResolutionAnswer {}
 
     /** There is no such resolution. */

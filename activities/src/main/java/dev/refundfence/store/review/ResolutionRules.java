@@ -26,22 +26,24 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a resolution may be applied now, with the refund's row locked. */
+/** Decides whether a resolution may be applied now. The refund's row must be locked. */
 record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory history, ProviderContract contract) {
 
-    /** Why not; null if it may. What looking again cures comes first, then what waiting cures, then what nothing cures. */
+    /**
+     * The refusal; null if the resolution is allowed. An outdated view is reported first, then a wait, then a permanent
+     * refusal.
+     */
     @Nullable
     ResolutionAnswer refusal(Proposal proposal) {
-        if (!isAsSeen(proposal) || isUnheard(proposal.resolution()) || lacksProof(proposal)) {
+        if (!isAsSeen(proposal) || isBlockedByUnreadEvidence(proposal.resolution()) || lacksProof(proposal)) {
             return new ReviewChanged(state(), new Attempt(job.getAttempt()));
         }
-        if (!proposal.resolution().restsOnSilence()) {
-            return overlookedMismatch(proposal.moved());
+        if (!proposal.resolution().assumesNothingMoved()) {
+            return currencyMismatch(proposal.moved());
         }
         RefundFacts facts = history.facts(job);
         if (!facts.hasSendInDoubt(contract) && facts.hasDeclinedSend()) {
-            // Every send was answered with a refusal: there is nothing to wait for. But a later send may be among lost
-            // commits.
+            // Every send was declined, so none is in flight. But a later send may be among lost commits.
             boolean inDoubt = proposal.resolution() == Resolution.CONFIRM_NOTHING_MOVED
                     && (history.serverChanged() || LostCommits.needsLookUp(sql, job.getId()));
             return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
@@ -58,12 +60,12 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
         return sends && facts.isKeyTooOld(contract, history.now()) ? new KeyTooOld() : null;
     }
 
-    // A person may overrule the currency in the provider's answer, but only by naming one.
-    private @Nullable ResolutionAnswer overlookedMismatch(Proposal.@Nullable Moved moved) {
+    // An operator may overrule the currency that the provider reported, but only by naming a currency.
+    private @Nullable ResolutionAnswer currencyMismatch(Proposal.@Nullable Moved moved) {
         if (moved == null || moved.currency() != null) {
             return null;
         }
-        Money told = sql.select(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, PROVIDER_OBSERVATIONS.CURRENCY)
+        Money reported = sql.select(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, PROVIDER_OBSERVATIONS.CURRENCY)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(ObservationLog.isAbout(job.getId()))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(moved.providerRefundId()))
@@ -72,9 +74,9 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
                 .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
                 .limit(1)
                 .fetchOne(Records.mapping(Money::new));
-        return told == null || told.currency().equals(job.getCurrency())
+        return reported == null || reported.currency().equals(job.getCurrency())
                 ? null
-                : new ResolutionAnswer.OtherMoneyMoved(told);
+                : new ResolutionAnswer.OtherMoneyMoved(reported);
     }
 
     private RefundState state() {
@@ -96,19 +98,18 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
                 && job.getAttempt() == proposal.seen().attempt().number();
     }
 
-    // Unread evidence may be the very proof that money moved.
-    private boolean isUnheard(Resolution resolution) {
-        return resolution.restsOnSilence() && !history.unread().isEmpty();
+    // Unread evidence may prove that money moved.
+    private boolean isBlockedByUnreadEvidence(Resolution resolution) {
+        return resolution.assumesNothingMoved() && !history.unread().isEmpty();
     }
 
-    // A failure was a proof too. Only the provider's own verified word about this very refund outweighs it, and a
-    // person's word alone does not.
+    // The failure was proven, so overruling it takes verified evidence that this provider refund succeeded.
     private boolean lacksProof(Proposal proposal) {
         Proposal.Moved moved = proposal.moved();
         return state() == RefundState.FAILED && moved != null && !isProven(moved.providerRefundId());
     }
 
-    // A refund that failed after its success was heard gave its money back.
+    // A verified failure after the success means that the money was returned.
     private boolean isProven(String providerRefundId) {
         ProviderObservations later = PROVIDER_OBSERVATIONS.as("later");
         return sql.fetchExists(

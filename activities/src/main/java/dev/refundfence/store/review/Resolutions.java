@@ -42,9 +42,9 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people decide about refunds that the machine could not decide. Judged at the proposal and once more, from the locked row, when
- * it is applied: between the two lie minutes or days. Who may propose and approve is not asked here, except that nobody approves his
- * own. Thread-safe.
+ * Applies operators' decisions about refunds that the policy could not decide. {@link ResolutionRules} is checked at
+ * the proposal and again at the approval, which may be days later. Authorization is left to the API, except that
+ * operators cannot approve their own proposals. Thread-safe.
  */
 public final class Resolutions {
 
@@ -58,23 +58,24 @@ public final class Resolutions {
     }
 
     /**
-     * Stores the proposal, to be approved by another person. Refusals are not stored. May be repeated, also after a
-     * {@link CommitUnknownException}: the same words of the same person about the same attempt are the same proposal,
-     * until a newer one replaces it.
+     * Stores the proposal for approval by another operator. Refusals are not stored. Idempotent, also after a
+     * {@link CommitUnknownException}: an identical proposal by the same operator for the same attempt is the same
+     * proposal, until a newer one replaces it.
      */
     public ResolutionAnswer propose(Proposal proposal) {
-        return transactions.run(sql ->
-                ask(sql, proposal, (refund, stored) -> TransactionResult.commit(new AwaitingApproval(stored.id()))));
+        return transactions.run(sql -> checkAndStore(
+                sql, proposal, (refund, stored) -> TransactionResult.commit(new AwaitingApproval(stored.id()))));
     }
 
-    /** As {@link #propose}, and applies it at once: for what needs no second person. */
+    /** Like {@link #propose}, but applies it at once. For resolutions that need no approval. */
     public ResolutionAnswer applyAlone(Proposal proposal) {
         return orAmbiguous(
                 proposal.moved(),
-                () -> transactions.run(sql -> ask(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
+                () -> transactions.run(
+                        sql -> checkAndStore(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
     }
 
-    private TransactionResult<ResolutionAnswer> ask(
+    private TransactionResult<ResolutionAnswer> checkAndStore(
             DSLContext sql,
             Proposal proposal,
             BiFunction<LockedRefund, ProposedResolution, TransactionResult<ResolutionAnswer>> then) {
@@ -94,18 +95,19 @@ public final class Resolutions {
                         : new ProposedResolution(same.getId(), proposal));
     }
 
-    /** Applies what somebody else proposed, unless a newer proposal has replaced it. May be repeated, also after a {@link CommitUnknownException}. */
+    /**
+     * Applies another operator's proposal, unless a newer one has replaced it. Idempotent, also after a
+     * {@link CommitUnknownException}.
+     */
     public ResolutionAnswer approve(long id, String approver) {
         ReviewResolutionsRecord row = transactions.read(sql -> ProposedResolution.find(sql, id));
         if (row == null) {
             return new NotFound();
         }
-        // Ann and ann are one person, whatever she typed.
         if (row.getProposedBy().equalsIgnoreCase(approver)) {
             return new OwnResolution();
         }
-        // Its refund, its words and its proposer never change; whether it was applied is asked again under the refund's
-        // lock.
+        // Only applied_at can have changed since this read. It is checked again under the refund's lock.
         return orAmbiguous(
                 ProposedResolution.of(row, RefundState.MANUAL_REVIEW).proposal().moved(),
                 () -> transactions.run(sql -> approveLocked(sql, id, row.getJobId(), approver)));
@@ -141,7 +143,7 @@ public final class Resolutions {
         return TransactionResult.commit(new Applied(proposed.id(), refund.status()));
     }
 
-    // An id that another refund has is an answer and not a fault: a person mistook one refund for the other.
+    // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
     private static ResolutionAnswer orAmbiguous(
             Proposal.@Nullable Moved moved, Supplier<ResolutionAnswer> transaction) {
         try {
@@ -154,7 +156,7 @@ public final class Resolutions {
         }
     }
 
-    /** For a resolution that {@link ResolutionRules} has let through under the same lock. */
+    /** Writes a resolution that {@link ResolutionRules} has allowed under the same lock. */
     private static void write(LockedRefund refund, ProposedResolution proposed, @Nullable String approver) {
         Proposal proposal = proposed.proposal();
         RefundJobsRecord row = refund.row;
@@ -165,7 +167,7 @@ public final class Resolutions {
         Cause cause = Cause.of(proposal.resolution().word());
         String reason = proposal.grounds().reason();
         if (cause == Cause.CONFIRM_SUCCEEDED) {
-            row.setProviderRefundId(named(proposal.moved()));
+            row.setProviderRefundId(providerRefundId(proposal.moved()));
             row.setFailureCode(null);
         } else if (cause == Cause.CONFIRM_NOTHING_MOVED) {
             row.setFailureCode(cause.word());
@@ -174,7 +176,7 @@ public final class Resolutions {
             boolean send = cause == Cause.SEND_AGAIN && !LostCommits.needsLookUp(refund.sql, row.getId());
             row.setNextAction((send ? NextAction.SEND : NextAction.RECONCILE).word());
             row.setNextRunAt(refund.now());
-            // Callers read it: what a person wrote stays in the transition.
+            // Callers see this column, so the operator's text goes only into the transition.
             row.setPendingReason("reviewed: " + cause.word());
             reason = row.getNextAction() + ": " + reason;
         }
@@ -188,7 +190,7 @@ public final class Resolutions {
         }
     }
 
-    private static String named(Proposal.@Nullable Moved moved) {
+    private static String providerRefundId(Proposal.@Nullable Moved moved) {
         if (moved == null) {
             throw new IllegalStateException("confirm_succeeded without a provider_refund_id was stored");
         }
@@ -200,8 +202,8 @@ public final class Resolutions {
     }
 
     /**
-     * The person's evidence, as an observation. Stored when it is applied and not when it is proposed: as long as nobody approved it, no
-     * other decision may take it for a proof. It is not marked unread, since this very transaction acts on it.
+     * Stores the operator's evidence as an observation. This happens only when the resolution is applied, so that an
+     * unapproved proposal never counts as proof. It is not marked unread, because this transaction acts on it.
      */
     private static void observe(DSLContext sql, ProposedResolution proposed, RefundJobsRecord job) {
         Proposal proposal = proposed.proposal();
@@ -223,7 +225,7 @@ public final class Resolutions {
 
     private static ProviderOutcome outcome(Proposal proposal) {
         return switch (proposal.resolution()) {
-            case CONFIRM_SUCCEEDED -> new Succeeded(named(proposal.moved()));
+            case CONFIRM_SUCCEEDED -> new Succeeded(providerRefundId(proposal.moved()));
             case CONFIRM_NOTHING_MOVED -> new Declined(proposal.resolution().word());
             case LOOK_UP_AGAIN, SEND_AGAIN, DISMISS ->
                 new Unknown(proposal.resolution().word());
@@ -231,10 +233,10 @@ public final class Resolutions {
     }
 
     private static String payload(Proposal proposal) {
-        ObjectNode words = JsonNodeFactory.instance.objectNode();
-        words.put("evidence", proposal.grounds().evidence());
-        words.put("reason", proposal.grounds().reason());
-        words.put("proposed_by", proposal.proposedBy());
-        return words.toString();
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("evidence", proposal.grounds().evidence());
+        json.put("reason", proposal.grounds().reason());
+        json.put("proposed_by", proposal.proposedBy());
+        return json.toString();
     }
 }

@@ -28,16 +28,19 @@ import org.jooq.SelectJoinStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** What the review desk reads. It may be old at once: a resolution is fenced on what was seen. Thread-safe. */
+/**
+ * The review desk's queries. Results may be outdated at once, so a resolution is fenced on the state and attempt that
+ * were seen. Thread-safe.
+ */
 public final class Reviews {
 
-    /** No more of a payload is shown, in characters. */
+    /** Payloads are shown truncated to this many characters. */
     public static final int LONGEST_PAYLOAD = 4_000;
 
-    /** No page is longer, in rows. */
+    /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
 
-    /** Of a row of review_resolutions that is joined with its refund. */
+    /** A resolution's effect on the money. Needs {@code review_resolutions} joined with {@code refund_jobs}. */
     public static final SelectField<String> EFFECT = DSL.row(
                     REVIEW_RESOLUTIONS.RESOLUTION,
                     REFUND_JOBS.AMOUNT_MINOR,
@@ -52,18 +55,17 @@ public final class Reviews {
 
     private final Transactions transactions;
 
-    /** Over the database of {@code transactions}. */
     public Reviews(Transactions transactions) {
         this.transactions = transactions;
     }
 
     /**
-     * Which reviews.
+     * Selects a page of reviews.
      *
-     * @param reason only those; null for all
-     * @param provider only of that one; null for all
-     * @param after what the page before ended with; null for the first page
-     * @param limit the longest page, 1 to {@link #LONGEST_PAGE}
+     * @param reason filter; null for all
+     * @param provider filter; null for all
+     * @param after the end of the previous page; null for the first page
+     * @param limit the page size, 1 to {@link #LONGEST_PAGE}
      */
     public record Page(
             @Nullable String reason,
@@ -72,20 +74,20 @@ public final class Reviews {
             int limit) {}
 
     /**
-     * A refund about which a person must decide or know, as the desk lists it.
+     * A refund that needs an operator's attention.
      *
      * @param id the refund's row
      * @param scope the caller whose refund it is
-     * @param operationKey the caller's name of it
-     * @param provider where it was ordered
+     * @param operationKey its operation key
+     * @param provider the provider's name
      * @param amountMinor what was ordered, in minor units
      * @param currency its ISO 4217 code
-     * @param state where it stands: {@code manual_review}, or closed
-     * @param reason the code of the question
-     * @param attempt its newest claim: what a resolution is fenced on
-     * @param since since when it stands so
-     * @param ageSeconds how long that is, by the database's clock
-     * @param awaitingApproval the newest resolution that was proposed for it as it stands and waits for another person; null if none
+     * @param state {@code manual_review} or a closed state
+     * @param reason the code of the review reason
+     * @param attempt its newest attempt, on which a resolution is fenced
+     * @param since when the refund was last updated
+     * @param ageSeconds the time since then, by the database's clock
+     * @param awaitingApproval the id of the newest unapplied proposal for this attempt; null if none
      */
     public record OpenReview(
             long id,
@@ -101,17 +103,17 @@ public final class Reviews {
             long ageSeconds,
             @Nullable Long awaitingApproval) {
 
-        /** What was heard about a refund that is booked as failed: the money moved all the same. */
+        /** The refund is recorded as failed, but the provider has confirmed that the money moved. */
         public static final String SUCCEEDED_AFTER_FAILED = "succeeded_after_failed";
 
-        /** What was told about a refund that is booked as succeeded: the success of another one under its key. */
+        /** The refund succeeded, and a second provider refund under its key succeeded too. */
         public static final String PAID_TWICE = new VerifyDecision.PaidTwice().word();
 
-        /** What was told about a refund that is closed, and that no look-up ever confirmed. */
+        /** Evidence contradicts a closed refund, and no look-up has confirmed it. */
         public static final String LATE_EVIDENCE_UNCONFIRMED = new VerifyDecision.GivenUp().word();
     }
 
-    /** A page of refunds about which a person must decide or know, the oldest first. */
+    /** A page of refunds that need an operator's attention, the oldest first. */
     public List<OpenReview> open(Page page) {
         return transactions.read(sql -> {
             var reviews = inReview()
@@ -134,7 +136,7 @@ public final class Reviews {
         });
     }
 
-    /** A proposal as its approver sees it. None of it ever changes. {@code effect}: what it does to the money, as {@code send 15.00 EUR}. */
+    /** A proposal as its approver sees it; it never changes. {@code effect} is text such as {@code send 15.00 EUR}. */
     public record ProposalSummary(
             long id,
             String scope,
@@ -168,7 +170,7 @@ public final class Reviews {
                 .fetch(Records.mapping(ProposalSummary::new)));
     }
 
-    /** How that refund stands, to be resolved as it was seen under {@code attempt}; null if there is none. */
+    /** The refund's current version and amount; null if there is no such refund. */
     public @Nullable Snapshot snapshot(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord refund = Jobs.find(sql, key);
@@ -184,15 +186,18 @@ public final class Reviews {
         });
     }
 
-    /** How a refund stands, and what was ordered in minor units. */
+    /** A refund's version, on which a resolution is fenced, and its ordered amount. */
     public record Snapshot(ExpectedVersion seen, long amountMinor, String currency) {}
 
-    /** A page of what was told of refunds that are none of ours, the oldest first. {@code after}: the last id of the page before, or 0. */
+    /** A page of open orphans, the oldest first. {@code after} is the last id of the previous page, or 0. */
     public List<Orphan> orphans(long after, int limit) {
         return transactions.read(sql -> Orphans.page(sql, after, limit));
     }
 
-    /** Takes these orphans off the list; the evidence stays. Passes over ids that are not on it, so it may be repeated. Returns how many were. */
+    /**
+     * Takes these orphans off the list; the evidence stays. Skips ids that are not open, so it is idempotent. Returns
+     * how many it dismissed.
+     */
     public int dismissOrphans(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
@@ -201,7 +206,7 @@ public final class Reviews {
         return value == null ? DSL.noCondition() : field.eq(value);
     }
 
-    // Four questions and not one with OR, so that each is answered from its own index.
+    // Four queries instead of one with OR, so that each uses its own index.
     private static Select<
                     Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
             inReview() {
@@ -224,7 +229,7 @@ public final class Reviews {
         return listed(DSL.inline(end)).where(hasOpenAlert(end));
     }
 
-    /** Whether a refund's newest claim ended as that, and nobody has dismissed it. */
+    /** Selects refunds whose newest claim ended as {@code end}, unless an operator has dismissed that. */
     public static Condition hasOpenAlert(String end) {
         return DSL.row(REFUND_JOBS.ID, REFUND_JOBS.ATTEMPT)
                 .in(DSL.select(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
