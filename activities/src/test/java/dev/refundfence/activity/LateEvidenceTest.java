@@ -43,7 +43,7 @@ class LateEvidenceTest {
     @Test
     void proof_about_a_refund_that_waits_completes_it_without_a_call() {
         send(new Unknown("http_500"));
-        store.told(job, success, true);
+        store.evidenceArrived(job, success, true);
         assertThat(worker.lookUpAndWrite(store.claimed(job)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(provider.requests()).hasSize(1);
         assertThat(store.rows.unread(job)).isEmpty();
@@ -52,7 +52,7 @@ class LateEvidenceTest {
     @Test
     void hint_about_a_refund_that_waits_is_looked_up_and_not_believed() {
         send(new Unknown("http_500"));
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(new NotFound("by_key"))).isEqualTo("rescheduled");
         assertThat(store.rows.unread(job)).isEmpty();
     }
@@ -62,7 +62,7 @@ class LateEvidenceTest {
         send(new Unknown("http_500"));
         provider.cannotLookUp();
         assertThat(lookUp(success)).isEqualTo("rescheduled");
-        store.told(job, success, true);
+        store.evidenceArrived(job, success, true);
         assertThat(lookUp(bounce)).isEqualTo("completed");
         assertThat(provider.requests()).hasSize(1);
     }
@@ -70,7 +70,7 @@ class LateEvidenceTest {
     @Test
     void bounce_that_is_told_and_looked_up_opens_the_balance() {
         send(success);
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(bounce)).isEqualTo("returned");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
     }
@@ -78,7 +78,7 @@ class LateEvidenceTest {
     @Test
     void lie_about_a_success_is_looked_up_and_the_success_stands() {
         send(success);
-        long lie = store.told(job, bounce, false);
+        long lie = store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(success)).isEqualTo("unconfirmed");
         assertThat(store.rows.unread(job)).containsExactly(lie);
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
@@ -87,8 +87,8 @@ class LateEvidenceTest {
     @Test
     void evidence_that_no_look_up_confirmed_within_the_budget_is_given_up() {
         send(success);
-        store.told(job, bounce, false);
-        store.wasTold(job, "25 HOUR");
+        store.evidenceArrived(job, bounce, false);
+        store.backdateUnread(job, "25 HOUR");
         assertThat(lookUp(new NotFound("by_id"))).isEqualTo("late_evidence_unconfirmed");
         isAtRestAs("succeeded");
     }
@@ -96,10 +96,10 @@ class LateEvidenceTest {
     @Test
     void second_success_under_another_id_is_told_to_a_person_and_changes_nothing() {
         send(success);
-        store.told(job, new Succeeded("pr-second"), false);
+        store.evidenceArrived(job, new Succeeded("pr-second"), false);
         assertThat(lookUp(success)).isEqualTo("paid_twice");
         isAtRestAs("succeeded");
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(bounce))
                 .as("the other one's money is gone: the balance stays closed")
                 .isEqualTo("paid_twice");
@@ -120,7 +120,7 @@ class LateEvidenceTest {
     @Test
     void bounce_that_was_told_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
         send(new Unknown("http_500"));
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(success)).isEqualTo("completed");
         assertThat(lookUp(bounce)).isEqualTo("returned");
     }
@@ -128,19 +128,19 @@ class LateEvidenceTest {
     @Test
     void bounce_beside_a_second_success_opens_the_balance_once_the_second_ones_money_is_proven_to_be_back() {
         send(success);
-        store.told(job, new Succeeded("pr-second"), false);
-        store.told(job, new Failed("pr-second", "account_closed"), false);
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, new Succeeded("pr-second"), false);
+        store.evidenceArrived(job, new Failed("pr-second", "account_closed"), false);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(bounce)).as("a hint is no proof").isEqualTo("paid_twice");
-        store.told(job, new Failed("pr-second", "account_closed"), true);
-        store.told(job, bounce, false);
+        store.evidenceArrived(job, new Failed("pr-second", "account_closed"), true);
+        store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(bounce)).isEqualTo("returned");
     }
 
     @Test
     void success_after_a_failure_is_confirmed_for_a_person_and_books_nothing() {
         send(new Declined("card_gone"));
-        store.told(job, success, false);
+        store.evidenceArrived(job, success, false);
         assertThat(lookUp(success)).isEqualTo("confirmed");
         isAtRestAs("failed");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
@@ -153,7 +153,7 @@ class LateEvidenceTest {
 
     private void succeedsWhileTelling(ProviderOutcome hint) {
         provider.answersNext(order -> {
-            store.told(job, hint, false);
+            store.evidenceArrived(job, hint, false);
             return reply(success);
         });
         assertThat(worker.sendAndWrite(first).refund().state()).isEqualTo(RefundState.SUCCEEDED);

@@ -6,7 +6,7 @@ import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.job.FencedCalls;
 import java.util.Locale;
 
-/** Names any answer of the store by one word, such as {@code already_applied}. */
+/** Converts any result of the store to a code, such as {@code already_applied}. */
 public final class AnswerWord {
     private AnswerWord() {}
 

@@ -41,7 +41,7 @@ public final class Blocked {
         }
     }
 
-    /** Returns once {@code call} waits for a lock that another session holds. It must not get through without. */
+    /** Returns once {@code call} waits for a lock that another session holds. Fails if the call ends first. */
     public static void untilWaiting(StoreFixture store, Future<?> call) {
         while (!store.transactions.read(Blocked::isSomebodyWaiting)) {
             if (call.isDone()) {

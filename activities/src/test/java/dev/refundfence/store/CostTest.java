@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What one refund says to the server, from its acceptance until it is booked, as the line carries it. */
+/** Counts the statements that one refund sends to the server, from acceptance to booking. */
 @Tag("service")
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
@@ -45,7 +45,7 @@ class CostTest {
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        // As at every start: it notes the server's identity, which each send then asks for.
+        // Records the server's identity, as every start does; each send then checks it.
         new DatabaseChecks(store.transactions, store.login()).run();
         line = new MysqlLine(store.server.where());
         far = store.over(line);
@@ -59,7 +59,7 @@ class CostTest {
     }
 
     @Test
-    void one_refund_says_the_documented_statements_to_the_server_and_the_driver_adds_none() throws IOException {
+    void one_refund_sends_the_documented_statements_to_the_server_and_the_driver_adds_none() throws IOException {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         List<String> said = new ArrayList<>(saidBy("accept", () -> far.acceptances.accept(request)));
@@ -68,7 +68,7 @@ class CostTest {
         said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));
         Fence fence = new Fence(job, new Attempt(1), claimId);
         said.addAll(saidBy("begin-call", () -> far.begin(fence, NextAction.SEND)));
-        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         said.addAll(saidBy("receipt", () -> far.calls.store(receipt)));
         said.addAll(saidBy("complete", () -> far.writes.write(fence)));
 
@@ -97,7 +97,7 @@ class CostTest {
     }
 
     @Test
-    void drawing_from_the_budget_costs_a_claim_six_more() {
+    void drawing_from_the_rate_limit_costs_a_claim_six_more() {
         store.rows.execute("INSERT INTO provider_budgets VALUES ('ledger', UTC_TIMESTAMP(6))");
         RefundKey key = store.rows.key(store.accepted());
         RateLimitedClaims lanes =

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
-/** A data source whose connections once lose an answer, after the server has carried out what was asked; or that has none to give. */
+/** A data source that can lose one response after the server has done the work, or refuse connections. */
 public final class LossyDataSource {
     private final AtomicReference<String> armed = new AtomicReference<>();
     private final AtomicInteger refusals = new AtomicInteger();
@@ -20,12 +20,12 @@ public final class LossyDataSource {
         this.real = real;
     }
 
-    /** The next call of that method of a connection is done, and its answer lost. */
+    /** The next call of that Connection method succeeds on the server and then throws. */
     public void loseNextAnswerTo(String method) {
         armed.set(method);
     }
 
-    /** The database is away: that many times there is no connection. */
+    /** Refuses the next {@code times} connections. */
     public void refuseConnections(int times) {
         refusals.set(times);
     }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The connection breaks at a COMMIT, on a real wire, for every operation: just before the server hears it, and just after it did it. */
+/**
+ * Cuts a real connection at the COMMIT of every operation: just before the server receives it, and just after it
+ * commits.
+ */
 @Tag("service")
 public class LostAckTest {
     static StoreFixture store;
@@ -59,7 +62,7 @@ public class LostAckTest {
         assertThat(rows(question)).isEqualTo(rowsWithoutFault(operation));
     }
 
-    /** The call says that it does not know, and after that COMMIT it said nothing more to the server: it repeats nothing by itself. */
+    /** The call must report an unknown commit and must not retry by itself. */
     private static void loseTheCommit(Question question, Cut cut) {
         line.cutAtNext("commit", cut);
         assertThatThrownBy(() -> question.ask().apply(far)).isInstanceOf(CommitUnknownException.class);
@@ -68,7 +71,7 @@ public class LostAckTest {
         assertThat(said).containsOnlyOnce("COMMIT").endsWith("COMMIT");
     }
 
-    // Without what the pool says to the connection that replaces the one that was cut.
+    // Ignores the pool's set-up of the replacement connection.
     private static List<String> statements() {
         return line.said().stream().map(Spoken::name).flatMap(Optional::stream).toList();
     }
@@ -79,7 +82,7 @@ public class LostAckTest {
         return rows(twin);
     }
 
-    /** All that the operations leave behind, without what differs between two refunds of the same fate. */
+    /** The rows that the operations leave, without the values that differ between equivalent refunds. */
     private static List<Object> rows(Question question) {
         long id = question.jobId().getAsLong();
         RefundJobsRecord job = store.rows.job(id);

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The main way and each operation once on the embedded MariaDB, which is what runs where nothing is installed. All tests of the store
- * run on it in {@link StoreOnMariaDbTest}.
+ * Runs the normal path and each operation once on the embedded MariaDB, the fallback where no database is installed.
+ * {@link StoreOnMariaDbTest} runs the other store tests on it.
  */
 @Tag("service")
 class MariaDbTest {
@@ -96,7 +96,7 @@ class MariaDbTest {
     }
 
     @Test
-    void both_lanes_share_one_budget() {
+    void both_lanes_share_one_rate_limit() {
         RateLimitedClaims lanes =
                 new RateLimitedClaims(store.transactions, store.claims, Map.of(StoreFixture.LEDGER, 0.001));
         assertThat(lanes.claimAtGate(StoreFixture.LEDGER, store.rows.key(store.accepted()), UUID.randomUUID())
@@ -110,7 +110,7 @@ class MariaDbTest {
     @Test
     void contradicted_refund_is_swept() {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
+        store.evidenceArrived(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
         RefundKey key = store.rows.key(success.jobId());
         assertThat(new OverdueRefunds(store.transactions, StoreFixture::account).contradicted(1_000, Duration.ZERO))
                 .extracting(overdue -> overdue.refund().key())
@@ -126,7 +126,7 @@ class MariaDbTest {
     }
 
     @Test
-    void tables_that_came_from_a_mysql_begin_no_send_because_nobody_knows_what_was_lost_on_the_way() {
+    void tables_that_came_from_a_mysql_begin_no_send_because_commits_may_be_lost() {
         try (StoreFixture moved = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
             moved.rows.execute("INSERT INTO database_identity (id, server_uuid, noted_at)"
                     + " VALUES (1, 'a server_uuid', UTC_TIMESTAMP(6))");

@@ -18,14 +18,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The line between the driver and a real server. It reads along what the driver says, and can be cut at one statement: the fault is a
- * closed connection, as the driver and the server meet it in production. Knows of the protocol only the packet's header (three bytes of
- * length, one of sequence) and where a command's words stand.
+ * A TCP proxy between the driver and a real server. It records the driver's statements and can close the connection at
+ * one of them. Of the protocol it knows only the packet header (three bytes of length, one of sequence) and where a
+ * command's text starts.
  */
 public final class MysqlLine implements AutoCloseable {
     /** Where the line breaks, seen from the statement. */
     public enum Cut {
-        /** The server never hears of it. */
+        /** The server never receives it. */
         BEFORE_IT_ARRIVES,
         /** The client gives up while the server is still about to carry it out. */
         WHILE_IT_IS_CARRIED_OUT,
@@ -66,14 +66,14 @@ public final class MysqlLine implements AutoCloseable {
         return new DatabaseLogin(address + "&useServerPrepStmts=false", login.user(), login.password());
     }
 
-    /** Cuts the connection that says the next statement of that verb, once. */
+    /** Cuts the connection that sends the next statement with that verb, once. */
     public void cutAtNext(String verb, Cut cut) {
         said.clear();
         unheardAnswer = new CompletableFuture<>();
         armed.set(new Armed(verb.toLowerCase(Locale.ROOT), cut, unheardAnswer));
     }
 
-    /** Whether the server has answered the statement at which the line was cut, to nobody. */
+    /** Whether the server has responded to the statement at which the line was cut. */
     public boolean hasUnheardAnswer() {
         return unheardAnswer.isDone();
     }
@@ -83,7 +83,10 @@ public final class MysqlLine implements AutoCloseable {
         unheardAnswer.join();
     }
 
-    /** What was said since the line was last armed or forgotten, in order. A statement that the driver prepares is told by its first word. */
+    /**
+     * The statements since the line was last armed or cleared, in order. A prepared statement is identified by its
+     * first word.
+     */
     public List<String> said() {
         return List.copyOf(said);
     }
@@ -105,7 +108,7 @@ public final class MysqlLine implements AutoCloseable {
         return true;
     }
 
-    /** One connection, read in both directions. {@code unheard}: whose answer the client must not get. */
+    /** One connection, read in both directions. */
     private final class Session {
         private final Socket client;
         private final Socket mysql;
@@ -135,7 +138,7 @@ public final class MysqlLine implements AutoCloseable {
         boolean answer() throws IOException {
             byte[] bytes = new byte[16 * 1024];
             int count = mysql.getInputStream().read(bytes);
-            // The driver says nothing more before it is answered, so whatever comes after the statement is its answer.
+            // The driver sends nothing until it has a response, so the server's next bytes are that response.
             Armed lost = unheard.get();
             if (lost != null && count >= 0) {
                 lost.answered().complete(null);
@@ -148,7 +151,7 @@ public final class MysqlLine implements AutoCloseable {
             return true;
         }
 
-        // Half-closed: the server still finds everything that was said before, and does it.
+        // Half-closed, so the server still reads and runs everything that was sent.
         void clientIsGone() throws IOException {
             client.close();
             if (!mysql.isClosed()) {
@@ -185,7 +188,7 @@ public final class MysqlLine implements AutoCloseable {
         return packet;
     }
 
-    /** The words of a command that has any; empty for every other packet. */
+    /** The text of a command; empty for any other packet. */
     private static String statement(byte[] packet) {
         boolean isCommand = packet.length > HEADER && packet[HEADER - 1] == 0;
         int command = isCommand ? packet[HEADER] : -1;
@@ -193,7 +196,7 @@ public final class MysqlLine implements AutoCloseable {
             return "";
         }
         int words = HEADER + 1;
-        // To a MySQL of today a query begins with its attributes: none of them, in one set.
+        // In current MySQL a query starts with its attributes: zero attributes, in one set.
         if (packet[words] == 0) {
             words += 2;
         }

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Every call of the store that commits: what it answers the first time, and what it answers the same question once it is done. The two
- * together are what a caller may rest on who lost the answer to a COMMIT.
+ * Every store operation that commits, with its first result and its result when repeated. A caller that lost the
+ * response to a COMMIT relies on both.
  */
 enum Operation {
     REGISTER("registered", "same"),
@@ -51,9 +51,9 @@ enum Operation {
     END_VERIFY("applied", "already_applied");
 
     /**
-     * A question that is ready to be asked, as often as wanted and of any store over the same tables.
+     * An operation that is ready to run, any number of times and on any store over the same tables.
      *
-     * @param jobId the refund that it is about; asked for when it is there
+     * @param jobId the refund's id; read only after the refund exists
      */
     record Question(LongSupplier jobId, Function<StoreFixture, Object> ask) {
         Question(long jobId, Function<StoreFixture, Object> ask) {
@@ -69,7 +69,7 @@ enum Operation {
         this.again = again;
     }
 
-    /** A new refund, brought to where this can be asked. */
+    /** Prepares a new refund for this operation. */
     Question prepared(StoreFixture store) {
         return switch (this) {
             case REGISTER -> register(store);
@@ -139,7 +139,7 @@ enum Operation {
 
     private static Question receipt(StoreFixture store) {
         Fence fence = store.sending();
-        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         return new Question(fence.jobId(), asked -> asked.calls.store(receipt));
     }
 
@@ -200,7 +200,8 @@ enum Operation {
     /** A booked refund of which an event says that its money came back. */
     private static ExpectedVersion doubted(StoreFixture store) {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), new ProviderOutcome.Failed("pr-" + success.jobId(), "account_closed"), false);
+        store.evidenceArrived(
+                success.jobId(), new ProviderOutcome.Failed("pr-" + success.jobId(), "account_closed"), false);
         return success;
     }
 

@@ -27,7 +27,7 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Looks at the rows, and moves time by changing them. */
+/** Reads rows, and simulates the passing of time by changing them. */
 public final class Rows {
     private final Transactions transactions;
     private final Map<Long, RefundKey> keys = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ public final class Rows {
         return transactions.read(sql -> sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId)));
     }
 
-    /** Remembered, so that a step which a test holds at its first transaction is not held at this one. */
+    /** Cached, so that a test that pauses a step at its first transaction does not pause at this query. */
     public RefundKey key(long jobId) {
         return keys.computeIfAbsent(jobId, id -> Jobs.key(job(id)));
     }
@@ -121,7 +121,7 @@ public final class Rows {
                 sql.fetchCount(table, DSL.field(DSL.name("job_id"), Long.class).eq(jobId)));
     }
 
-    /** What was heard about a refund, as "send 1 succeeded": kind, the attempt that heard it, outcome. In the order of storing. */
+    /** A refund's observations in the order of storing, each as kind, attempt and outcome: "send 1 succeeded". */
     public List<String> observations(long jobId) {
         return history(jobId).observations().stream()
                 .sorted(Comparator.comparing(Observation::id))

@@ -137,9 +137,9 @@ class ScaleTest {
                 .claim(request.key(), claimId);
         Fence fence = new Fence(job, new Attempt(1), claimId);
         far.begin(fence, NextAction.SEND);
-        CallResult receipt = store.receipt(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         far.calls.store(receipt);
-        far.told(job, ProviderEvent.CHANGED, false);
+        far.evidenceArrived(job, ProviderEvent.CHANGED, false);
         new RefundQueries(far.transactions).details(request.key());
         far.writes.write(fence);
     }

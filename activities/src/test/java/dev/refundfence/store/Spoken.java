@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jooq.Table;
 
-/** Names a statement by its verb and its tables, as people speak of it. */
+/** Summarizes a statement as its verb and its tables. */
 final class Spoken {
     private static final Pattern OURS = Pattern.compile(DefaultSchema.DEFAULT_SCHEMA.getTables().stream()
             .map(Table::getName)
@@ -17,7 +17,7 @@ final class Spoken {
 
     private Spoken() {}
 
-    /** The name; empty for what the driver says about the session itself. */
+    /** The summary; empty for the driver's session statements. */
     static Optional<String> name(String statement) {
         String text = statement.toLowerCase(Locale.ROOT);
         String tables =

@@ -62,7 +62,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jooq.impl.DSL;
 
-/** A migrated schema of its own, the store over it as the application's user, and the short words that the tests are written in. */
+/** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
 public final class StoreFixture implements AutoCloseable {
     public static final Scope SHOP = new Scope("shop");
     public static final String LEDGER = "ledger";
@@ -133,7 +133,7 @@ public final class StoreFixture implements AutoCloseable {
         return access;
     }
 
-    /** From now on {@link #shared} is there: the same tests run on each kind of server. */
+    /** Makes {@link #shared} use that server, so that the same tests run on each kind of server. */
     static void shareOn(Supplier<DatabaseServer> server) {
         usual = server;
     }
@@ -145,7 +145,7 @@ public final class StoreFixture implements AutoCloseable {
         return new StoreFixture(server, access, Databases.pool(login(access), "tests", 24));
     }
 
-    /** The same tables, reached over that line, and by one connection: the one that is cut is the one that asked. */
+    /** The same tables through that proxy, with a single connection, so that the cut hits the operation under test. */
     public StoreFixture over(MysqlLine line) {
         return new StoreFixture(server, access, Databases.pool(line.through(login()), "line", 1));
     }
@@ -170,7 +170,7 @@ public final class StoreFixture implements AutoCloseable {
         return new Claims(transactions, new Claims.Holder("worker-1", lease), StoreFixture::account);
     }
 
-    /** A payment of 100.00 EUR that nobody else uses. */
+    /** A new payment of 100.00 EUR. */
     public String payment() {
         return payment(10_000, "EUR");
     }
@@ -191,7 +191,7 @@ public final class StoreFixture implements AutoCloseable {
                 new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, RefundRequest.Extras.NONE);
     }
 
-    /** A refund of 15.00 EUR, accepted. Answers its row. */
+    /** Accepts a refund of 15.00 EUR and returns its id. */
     public long accepted() {
         return accepted(payment());
     }
@@ -230,7 +230,7 @@ public final class StoreFixture implements AutoCloseable {
         return fence;
     }
 
-    /** Lets the lease be over and claims for somebody else. */
+    /** Expires the lease and makes a new claim. */
     public Fence takenOver(Fence lost) {
         rows.leaseIsOver(lost.jobId());
         return claimed(lost.jobId());
@@ -240,17 +240,17 @@ public final class StoreFixture implements AutoCloseable {
         return calls.begin(fence, kind, order -> "request of " + order.providerKey());
     }
 
-    /** Stores the provider's answer to this claim's call. */
+    /** Stores the provider's reply to this claim's call. */
     public FencedCalls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
-        return calls.store(receipt(fence, kind, outcome));
+        return calls.store(callResult(fence, kind, outcome));
     }
 
-    /** Stores how a call ended that got no answer, so that it leaves no observation. */
-    public FencedCalls.Stored heard(Fence fence, ProviderOutcome outcome) {
+    /** Stores a call result without a reply, which leaves no observation. */
+    public FencedCalls.Stored endedWithoutReply(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
-    /** Begins this claim's call, stores that answer, and writes. */
+    /** Begins this claim's call, stores that reply, and writes. */
     public WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
         begin(fence, kind);
         answered(fence, kind, outcome);
@@ -269,19 +269,19 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Takes a refund out of review, by a hint that says nothing about money. */
     public long reopened(long jobId) {
-        told(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
+        evidenceArrived(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
         return jobId;
     }
 
-    /** Tells that a booked refund bounced, and looks it up. */
+    /** Stores a hint that a booked refund was returned, and confirms it by a look-up. */
     public long returned(long jobId) {
-        ProviderOutcome bounce = new ProviderOutcome.Failed("pr-" + jobId, "account_closed");
-        told(jobId, bounce, false);
-        conclude(claimed(jobId), NextAction.RECONCILE, bounce);
+        ProviderOutcome returned = new ProviderOutcome.Failed("pr-" + jobId, "account_closed");
+        evidenceArrived(jobId, returned, false);
+        conclude(claimed(jobId), NextAction.RECONCILE, returned);
         return jobId;
     }
 
-    /** A refund whose send was begun long ago and that a person must decide about. */
+    /** A refund in review whose send was begun long ago. */
     public ExpectedVersion inReview() {
         return toReview(sending());
     }
@@ -299,10 +299,10 @@ public final class StoreFixture implements AutoCloseable {
         return seen(fence, RefundState.SUCCEEDED);
     }
 
-    /** A holder whose send was refused: only a refusal that was heard lets a begun send end as failed. */
+    /** A holder whose send was declined. A begun send can fail only after a stored decline. */
     public Fence refused() {
         Fence fence = sending();
-        heard(fence, new Declined("card_gone"));
+        endedWithoutReply(fence, new Declined("card_gone"));
         return fence;
     }
 
@@ -317,8 +317,8 @@ public final class StoreFixture implements AutoCloseable {
         return new ExpectedVersion(fence.jobId(), state, fence.attempt());
     }
 
-    /** An event of the provider about that refund, which takes effect as a webhook does. Answers its id. */
-    public long told(long jobId, ProviderOutcome outcome, boolean verified) {
+    /** Stores and applies evidence as a webhook does. Returns the observation's id. */
+    public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean verified) {
         return transactions.write(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, jobId);
             long id = ObservationLog.append(
@@ -334,8 +334,8 @@ public final class StoreFixture implements AutoCloseable {
         });
     }
 
-    /** As if all unread evidence had waited for so long; {@code ago}: as in INTERVAL. The application's user may not. */
-    public void wasTold(long jobId, String ago) {
+    /** Backdates the unread evidence by {@code ago}, an SQL INTERVAL. Needs the schema's owner. */
+    public void backdateUnread(long jobId, String ago) {
         asOwner("UPDATE unread_evidence SET since = since - INTERVAL " + ago + " WHERE job_id = " + jobId);
     }
 
@@ -351,7 +351,7 @@ public final class StoreFixture implements AutoCloseable {
         return new Succeeded("pr-" + fence.jobId());
     }
 
-    public CallResult receipt(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public CallResult callResult(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return new CallResult(
                 rows.key(fence.jobId()),
                 fence,

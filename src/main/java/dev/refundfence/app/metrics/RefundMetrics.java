@@ -60,7 +60,7 @@ class RefundMetrics implements MetricListener {
     }
 
     @Override
-    public void hear(MetricEvent event) {
+    public void onEvent(MetricEvent event) {
         switch (event) {
             case MetricEvent.RefundRequested asked -> onRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->

@@ -56,7 +56,7 @@ class MetricNamesTest {
     @BeforeAll
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
-        EVERYTHING.forEach(metrics::hear);
+        EVERYTHING.forEach(metrics::onEvent);
         Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3, Duration.ofMinutes(2));
         new BacklogGauges(() -> new Backlog(List.of(jobs), Map.of(), Map.of(), 0, 0), REGISTRY).read();
     }

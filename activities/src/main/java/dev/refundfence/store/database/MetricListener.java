@@ -5,5 +5,5 @@ package dev.refundfence.store.database;
 public interface MetricListener {
 
     /** Exceptions are logged and ignored, so that metrics cannot break a refund. */
-    void hear(MetricEvent news);
+    void onEvent(MetricEvent event);
 }

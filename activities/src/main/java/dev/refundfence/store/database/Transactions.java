@@ -59,7 +59,7 @@ public final class Transactions extends TransactionRunner {
     /** Reports the event now; for use outside a transaction. */
     public void report(MetricEvent event) {
         try {
-            listener.hear(event);
+            listener.onEvent(event);
         } catch (RuntimeException e) {
             // Only the type: the event may contain text from a caller.
             LOG.error("not counted: {}", event.getClass().getSimpleName(), e);

@@ -20,8 +20,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code refund_jobs} without a lock and converts rows to domain types. To change a refund, use
- * {@link LockedRefund}.
+ * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
+ * {@link #markSwept} is the one write here.
  */
 public final class Jobs {
     private Jobs() {}

@@ -15,8 +15,9 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * Protects refunds after a failover or restore that may have lost commits: a send may have happened although no row shows it, so a look-up
- * comes first. The doubt starts when an operator adopts the database server. All methods run in the caller's transaction.
+ * Protects refunds after a failover or restore that may have lost commits: a send may have happened although no row
+ * shows it, so a look-up comes first. The doubt starts when an operator adopts the database server. All methods run in
+ * the caller's transaction.
  */
 public final class LostCommits {
 
@@ -77,8 +78,7 @@ public final class LostCommits {
                 .execute();
     }
 
-    // Keeps claims from before the adoption from sending. Their send counts as begun, so begin-call refuses it and a
-    // look-up follows.
+    /** Marks claimed sends as begun, so that a claim from before the adoption cannot send and a look-up follows. */
     public static void markClaimedSendsBegun(DSLContext sql) {
         sql.update(REFUND_JOBS.join(REFUND_ATTEMPTS).on(isNewestSend()))
                 .set(REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)

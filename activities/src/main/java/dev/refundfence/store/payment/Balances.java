@@ -139,8 +139,7 @@ public final class Balances {
                 .and(PAYMENT_REFUNDS.RETURNED_AT.isNull())
                 .execute();
         if (rows != 1) {
-            throw new IllegalStateException(
-                    "the booking of refund " + key(job) + " is missing: run ./refunds verify");
+            throw new IllegalStateException("the booking of refund " + key(job) + " is missing: run ./refunds verify");
         }
         var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
                 .from(PAYMENT_REFUNDS)

@@ -39,7 +39,7 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void another_server_is_told_and_not_refused() {
+    void another_server_is_reported_and_not_refused() {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
         DatabaseChecks checks = new DatabaseChecks(store.transactions, store.login());
         checks.run();
@@ -97,7 +97,7 @@ class DatabaseChecksTest {
                 .contains("read-only");
     }
 
-    /** A pool as somebody would make it who does not know the rules. */
+    /** A pool without the required settings. */
     private static HikariDataSource careless(SchemaAccess access) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(access.url()

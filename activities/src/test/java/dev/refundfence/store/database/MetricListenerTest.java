@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who counts hears of what is committed, and can break nothing. */
+/** The listener receives only committed changes and cannot break a refund. */
 @Tag("service")
 class MetricListenerTest {
 
@@ -30,7 +30,7 @@ class MetricListenerTest {
     }
 
     @Test
-    void what_is_rolled_back_is_not_told_and_what_is_committed_is_told_afterwards() {
+    void only_committed_changes_are_reported_and_only_after_the_commit() {
         List<MetricEvent> heard = new ArrayList<>();
         Transactions transactions = new Transactions(store.pool, heard::add);
 

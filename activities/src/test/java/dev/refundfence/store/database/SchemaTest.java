@@ -72,7 +72,7 @@ class SchemaTest {
     }
 
     @Test
-    void address_names_its_schema() {
+    void url_names_its_schema() {
         assertThat(Schema.name("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
         assertThat(Schema.name("jdbc:mysql://h/refunds")).isEqualTo("refunds");
         assertThatThrownBy(() -> Schema.name("jdbc:mysql://h:3306/?a=b")).hasMessageContaining("must name a schema");
@@ -120,7 +120,7 @@ class SchemaTest {
     }
 
     @Test
-    void owner_of_a_schema_is_told_from_the_restricted_user_also_before_there_are_tables() {
+    void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).canChangeOrders())

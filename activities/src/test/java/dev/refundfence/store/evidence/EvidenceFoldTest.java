@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Evidence is weighed by what it proves, in whatever order it came. */
+/** Evidence is ranked by what it proves, in whatever order it came. */
 class EvidenceFoldTest {
 
     private static final ProviderOutcome DONE = new Succeeded("re_1");
@@ -53,7 +53,7 @@ class EvidenceFoldTest {
             NOT_FOUND,
             NOT_SENT);
 
-    /** What is proven before, what the exchange taught, and what both amount to. */
+    /** The earlier proofs, the outcome of the current call, and the expected result. */
     record Row(List<ProviderOutcome> proven, ProviderOutcome current, ProviderOutcome expected) {}
 
     static Stream<Row> ranks() {
@@ -68,14 +68,14 @@ class EvidenceFoldTest {
                 new Row(List.of(DONE), MISMATCH, DONE),
                 new Row(List.of(DONE), AMBIGUOUS, DONE),
                 new Row(List.of(DONE), FAILED_OTHER, DONE),
-                // Contradictions about money are a person's.
+                // Contradictions about money go to review.
                 new Row(List.of(DONE), FAILED, new Ambiguous(List.of("re_1"))),
                 new Row(List.of(FAILED), DONE, new Ambiguous(List.of("re_1"))),
                 new Row(List.of(DONE), DONE_TWICE, new Ambiguous(List.of("re_1", "re_2"))),
                 new Row(List.of(PENDING), PENDING_OTHER, new Ambiguous(List.of("re_1", "re_2"))),
                 new Row(List.of(MISMATCH), FAILED, MISMATCH),
                 new Row(List.of(MISMATCH), AMBIGUOUS, MISMATCH),
-                // A question of an earlier look-up is no proof.
+                // An ambiguous reply to an earlier look-up proves nothing.
                 new Row(List.of(AMBIGUOUS), FAILED, FAILED),
                 new Row(List.of(AMBIGUOUS), NOT_FOUND, NOT_FOUND),
                 new Row(List.of(FAILED), AMBIGUOUS, AMBIGUOUS),
@@ -125,7 +125,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void hearing_the_same_again_changes_nothing() {
+    void a_repeated_observation_changes_nothing() {
         for (List<ProviderOutcome> two : choices(2)) {
             List<ProviderOutcome> twice = new ArrayList<>(two);
             twice.addAll(two);

@@ -44,21 +44,21 @@ class OutcomeColumnsTest {
     }
 
     @Test
-    void long_words_are_cut_and_candidates_are_dropped_whole() {
+    void long_details_are_cut_and_candidates_are_dropped_whole() {
         assertThat(back(new Unknown("x".repeat(600)))).isEqualTo(new Unknown("x".repeat(500)));
         String id = "y".repeat(300);
         assertThat(back(new Ambiguous(List.of(id, "z".repeat(300))))).isEqualTo(new Ambiguous(List.of(id)));
     }
 
     @Test
-    void half_of_a_pair_is_never_stored() {
+    void half_of_a_surrogate_pair_is_never_stored() {
         assertThat(Bounded.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
         assertThat(Bounded.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
         assertThat(Bounded.orNull(null, 3)).isNull();
     }
 
     @Test
-    void word_that_nobody_knows_is_a_defect_of_the_row() {
+    void unknown_stored_outcome_is_an_error() {
         assertThatThrownBy(() -> OutcomeColumns.outcome("maybe", null, null)).hasMessageContaining("maybe");
         assertThatThrownBy(() -> OutcomeColumns.outcome("succeeded", null, null))
                 .hasMessageContaining("provider_refund_id");

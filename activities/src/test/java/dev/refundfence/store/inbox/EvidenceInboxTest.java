@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What providers tell by themselves: kept once, matched to its refund, and weighed by whoever decides next. */
+/** Webhooks are stored once, matched to their refund, and evaluated by the next write. */
 @Tag("service")
 class EvidenceInboxTest {
 
@@ -53,7 +53,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_about_our_key_is_a_hint_about_that_refund_that_nobody_weighed_yet() {
+    void event_about_our_key_is_an_unread_hint_about_that_refund() {
         Fence fence = store.sending();
         InboxAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
@@ -66,7 +66,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_whose_word_is_proof_by_contract_is_verified() {
+    void event_that_is_proof_by_contract_is_verified() {
         Fence fence = store.sending();
         stored(PROVING, succeeded("proof-" + fence.jobId(), fence));
         assertThat(evidence(fence).observations().getFirst().verified()).isTrue();
@@ -152,7 +152,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_that_agrees_with_how_its_refund_is_closed_is_kept_and_needs_nobody_to_weigh_it() {
+    void event_that_agrees_with_how_its_refund_is_closed_is_kept_and_not_marked_unread() {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = event(
                 "same-" + closed.jobId(),
@@ -164,7 +164,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_about_nobodys_refund_is_kept_unmatched_and_never_verified() {
+    void event_about_an_unknown_refund_is_kept_unmatched_and_never_verified() {
         String key = "k".repeat(128);
         ProviderEvent event = event(
                 "stranger-" + UUID.randomUUID(), key, order -> new Succeeded("never asked, for there is no order"));
@@ -185,7 +185,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void id_of_any_length_tells_one_event_from_another() {
+    void ids_of_any_length_distinguish_events() {
         Fence fence = store.sending();
         String longId = "x".repeat(5_000) + fence.jobId();
         stored(HINTING, succeeded(longId + "a", fence));

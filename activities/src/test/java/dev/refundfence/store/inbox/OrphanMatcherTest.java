@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A webhook can overtake our knowing whose it is: it is kept, and matched when a key or an id turns up. */
+/** A webhook can arrive before its refund is known. It is stored, and matched once the key or id is known. */
 @Tag("service")
 class OrphanMatcherTest {
 
@@ -66,7 +66,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void change_that_was_told_before_a_success_was_booked_makes_its_look_up_due() {
+    void change_reported_before_a_success_was_booked_makes_its_look_up_due() {
         Fence fence = store.held();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
@@ -99,7 +99,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void what_is_ours_is_found_behind_ten_thousand_that_are_nobodys() {
+    void what_is_ours_is_found_behind_ten_thousand_orphans() {
         Fence fence = store.sending();
         String id = "pr-" + fence.jobId();
         long first = told(LEDGER, null, "pr-nobodys");

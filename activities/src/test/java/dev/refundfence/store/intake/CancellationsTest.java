@@ -63,7 +63,7 @@ public class CancellationsTest {
     }
 
     @Test
-    void cancel_of_a_refund_that_nobody_claimed_gives_its_amount_back_and_tells_it() {
+    void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {
         long job = store.accepted();
         Cancelled cancelled = (Cancelled) cancel(job);
         assertThat(cancelled.status().state()).isEqualTo(RefundState.CANCELLED);
@@ -95,7 +95,7 @@ public class CancellationsTest {
     void cancel_after_a_begun_send_is_refused_whatever_came_of_it() {
         Fence fence = store.sending();
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
-        store.heard(fence, new NotSent("connection refused"));
+        store.endedWithoutReply(fence, new NotSent("connection refused"));
         unsent(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("ready");
@@ -110,7 +110,7 @@ public class CancellationsTest {
     }
 
     @Test
-    void cancel_of_an_unsent_refund_that_a_person_has_waits_for_the_person() {
+    void cancel_of_an_unsent_refund_in_review_waits_for_the_operator() {
         Fence fence = store.held();
         store.write(fence, new Decision.Review(ReviewReason.PAYMENT_DISPUTED, Why.because("disputed")));
         assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Claims.PAUSE_RETRY));
@@ -146,7 +146,7 @@ public class CancellationsTest {
     @Test
     void refund_that_a_stored_proof_shows_as_paid_is_not_cancelled() {
         long job = store.accepted();
-        store.told(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
     }
 }

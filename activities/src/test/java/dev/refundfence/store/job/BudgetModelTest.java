@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One provider's budget in steps of a millisecond: two instances, both lanes, and the real arithmetic of {@link RateLimitedClaims.Account}.
- * Temporal's gate is a token bucket that holds a second's worth. A call leaves as soon as it is claimed.
+ * Simulates one provider's rate limit in steps of a millisecond: two instances, both lanes, and the real arithmetic of
+ * {@link RateLimitedClaims.Account}. Temporal's gate is a token bucket that holds a second's worth. A call leaves as
+ * soon as it is claimed.
  */
 class BudgetModelTest {
     private static final int SECOND = 1_000;
@@ -23,7 +24,7 @@ class BudgetModelTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 50, 200})
-    void both_lanes_of_two_instances_keep_one_budget(int rate) {
+    void both_lanes_of_two_instances_keep_one_rate_limit(int rate) {
         int worstSecond = 0;
         int mostCalls = 0;
         for (IntUnaryOperator load : loads(rate)) {
@@ -42,7 +43,7 @@ class BudgetModelTest {
     }
 
     @Test
-    void a_backlog_gets_the_whole_budget() {
+    void a_backlog_gets_the_whole_rate_limit() {
         assertThat(new Simulation(50).under(now -> now == 0 ? 10_000 : 0).total())
                 .isGreaterThanOrEqualTo(50 * SECONDS);
     }

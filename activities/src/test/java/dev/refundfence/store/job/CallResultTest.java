@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How the end of a call is stored. */
+/** How a call result is stored. */
 @Tag("service")
 public class CallResultTest {
     static StoreFixture store;
@@ -38,7 +38,7 @@ public class CallResultTest {
     }
 
     @Test
-    void receipt_is_stored_once_as_a_proof_and_in_the_claims_record() {
+    void call_result_is_stored_once_as_a_proof_and_in_the_claims_record() {
         Fence fence = store.sending();
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
@@ -52,7 +52,7 @@ public class CallResultTest {
     }
 
     @Test
-    void receipt_of_a_holder_that_died_before_its_write_is_judged_by_its_successor() {
+    void call_result_of_a_holder_that_died_before_its_write_is_evaluated_by_its_successor() {
         Fence dead = store.sending();
         store.answered(dead, SEND, StoreFixture.succeeded(dead));
         assertThat(store.conclude(store.takenOver(dead), RECONCILE, new NotFound("by key"))
@@ -62,7 +62,7 @@ public class CallResultTest {
     }
 
     @Test
-    void late_receipt_is_kept_unread_and_moves_nothing() {
+    void late_call_result_is_kept_unread_and_moves_nothing() {
         Fence zombie = store.sending();
         store.takenOver(zombie);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
@@ -72,7 +72,7 @@ public class CallResultTest {
     }
 
     @Test
-    void receipt_whose_row_number_means_another_refund_after_a_restore_goes_by_its_key() {
+    void call_result_whose_row_number_means_another_refund_after_a_restore_goes_by_its_key() {
         Fence other = store.sending();
         long restored = store.accepted();
         assertThat(store.calls.store(success(store.rows.key(restored), StoreFixture.foreign(other))))
@@ -84,7 +84,7 @@ public class CallResultTest {
     }
 
     @Test
-    void receipt_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
+    void call_result_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
         Fence other = store.sending();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
         assertThat(store.calls.store(success(lost, StoreFixture.foreign(other))))
@@ -93,7 +93,7 @@ public class CallResultTest {
     }
 
     @Test
-    void receipts_of_two_claims_with_the_same_attempt_are_both_kept() {
+    void call_results_of_two_claims_with_the_same_attempt_are_both_kept() {
         Fence fence = store.sending();
         store.answered(StoreFixture.foreign(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getHeard()).isNull();
@@ -105,7 +105,7 @@ public class CallResultTest {
         Fence fence = store.takenOver(store.sending());
         store.begin(fence, RECONCILE);
         store.answered(fence, RECONCILE, new Pending("pr-1", "in_transit"));
-        long hint = store.told(fence.jobId(), ProviderEvent.CHANGED, false);
+        long hint = store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
 
         RefundHistory history = store.rows.history(fence.jobId());
         RefundFacts facts = history.facts(store.rows.job(fence.jobId()));

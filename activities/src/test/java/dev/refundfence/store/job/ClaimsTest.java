@@ -140,7 +140,7 @@ public class ClaimsTest {
     }
 
     @Test
-    void review_and_closed_refunds_are_claimed_by_nobody() {
+    void review_and_closed_refunds_cannot_be_claimed() {
         ClaimAnswer review = store.claim(store.inReview().jobId());
         assertThat(review.result()).isEqualTo(IN_REVIEW);
         assertThat(review.refund().reason()).isEqualTo("outcome_unknown");
@@ -161,7 +161,7 @@ public class ClaimsTest {
     }
 
     @Test
-    void lease_is_judged_by_a_clock_that_is_read_after_the_lock_was_held() {
+    void lease_is_checked_by_a_clock_that_is_read_after_the_lock_was_held() {
         Fence lost = store.held();
         // The lease ends after the claim's statement began to wait: by that statement's own clock it would still be
         // running.

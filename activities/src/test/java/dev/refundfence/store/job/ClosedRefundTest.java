@@ -62,7 +62,7 @@ public class ClosedRefundTest {
     /** A booked refund of which an event says that its money came back. */
     private static long doubted() {
         long job = store.closedAsSucceeded().jobId();
-        store.told(job, bounce(job), false);
+        store.evidenceArrived(job, bounce(job), false);
         return job;
     }
 
@@ -120,7 +120,7 @@ public class ClosedRefundTest {
     }
 
     @Test
-    void look_up_needs_budget_and_lease_like_any_other_call() {
+    void look_up_needs_rate_limit_and_lease_like_any_other_call() {
         long job = doubted();
         assertThat(store.claims
                         .claim(store.rows.key(job), UUID.randomUUID(), provider -> false)
@@ -132,7 +132,7 @@ public class ClosedRefundTest {
     }
 
     @Test
-    void twelve_writes_of_a_confirmed_bounce_open_the_balance_once() {
+    void twelve_writes_of_a_confirmed_return_open_the_balance_once() {
         long job = doubted();
         Fence fence = store.claimed(job);
         store.begin(fence, RECONCILE);
@@ -151,9 +151,9 @@ public class ClosedRefundTest {
     }
 
     @Test
-    void only_a_success_can_bounce() {
+    void only_a_success_can_be_returned() {
         long job = store.closedAsFailed().jobId();
-        store.told(job, new Succeeded("pr-" + job), false);
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
         Fence fence = store.claimed(job);
         assertThatThrownBy(() -> store.write(fence, new VerifyDecision.Returned("account_closed")))
                 .hasMessage("no transition from failed by returned");
@@ -167,16 +167,16 @@ public class ClosedRefundTest {
                 store.conclude(store.claimed(job), RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
         assertThat(written.refund().dueIn()).isEqualTo(Duration.ofMinutes(30));
         assertThat(store.rows.unread(job)).isEqualTo(unread);
-        store.told(job, bounce(job), true);
+        store.evidenceArrived(job, bounce(job), true);
         assertThat(store.claim(job).result()).isEqualTo(NOT_DUE);
         store.rows.isDue(job);
         assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
     }
 
     @Test
-    void look_up_of_a_failure_that_finds_the_money_leaves_it_to_a_person() {
+    void look_up_of_a_failure_that_finds_the_money_leaves_it_to_an_operator() {
         long job = store.closedAsFailed().jobId();
-        store.told(job, new Succeeded("pr-" + job), false);
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
         Fence fence = store.claimed(job);
         assertThat(store.conclude(fence, RECONCILE, StoreFixture.succeeded(fence))
                         .refund()
@@ -188,21 +188,21 @@ public class ClosedRefundTest {
     }
 
     @Test
-    void look_up_of_evidence_against_a_refusal_does_not_change_the_refusal_that_is_told() {
+    void look_up_of_evidence_against_a_refusal_does_not_change_the_refusal_that_the_caller_gets() {
         RefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         AcceptAnswer refused = store.acceptances.accept(tooMuch);
         long job = store.rows.jobId(tooMuch.key());
-        store.told(job, new Succeeded("pr-of-a-lost-life"), false);
+        store.evidenceArrived(job, new Succeeded("pr-of-a-lost-life"), false);
         assertThat(store.claimed(job).attempt().number()).isEqualTo(1);
         assertThat(store.acceptances.accept(tooMuch)).isEqualTo(refused);
     }
 
     @Test
-    void change_that_is_told_during_a_look_up_gets_a_look_up_of_its_own() {
+    void change_reported_during_a_look_up_gets_a_look_up_of_its_own() {
         long job = store.closedAsSucceeded().jobId();
-        store.told(job, ProviderEvent.CHANGED, false);
+        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
         Fence claim = store.claimed(job);
-        long during = store.told(job, ProviderEvent.CHANGED, false);
+        long during = store.evidenceArrived(job, ProviderEvent.CHANGED, false);
         assertThat(store.conclude(claim, RECONCILE, StoreFixture.succeeded(claim))
                         .refund()
                         .dueIn())

@@ -81,7 +81,7 @@ public class EvidenceRuleTest {
         RefundJobsRecord before = store.rows.job(job);
         PaymentsRecord balance = store.rows.paymentOf(job);
 
-        store.told(job, outcome(job, says), proof);
+        store.evidenceArrived(job, outcome(job, says), proof);
 
         assertThat(store.rows.paymentOf(job)).isEqualTo(balance);
         assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
@@ -112,7 +112,7 @@ public class EvidenceRuleTest {
     void hint_turns_a_send_that_is_due_into_a_look_up_and_does_not_delay_it() {
         long job = store.accepted();
         Instant due = store.rows.job(job).getNextRunAt();
-        store.told(job, ProviderEvent.CHANGED, false);
+        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
         assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
         assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
     }
@@ -129,7 +129,7 @@ public class EvidenceRuleTest {
         }
         Instant written = store.rows.attempt(lookUp).getEndedAt();
 
-        long hint = store.told(job, ProviderEvent.CHANGED, false);
+        long hint = store.evidenceArrived(job, ProviderEvent.CHANGED, false);
 
         assertThat(store.rows.job(job).getNextRunAt())
                 .isAfterOrEqualTo(written.plus(
@@ -144,11 +144,11 @@ public class EvidenceRuleTest {
         long job = fence.jobId();
         store.conclude(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
 
-        store.told(job, StoreFixture.succeeded(fence), false);
+        store.evidenceArrived(job, StoreFixture.succeeded(fence), false);
         assertThat(store.rows.job(job).getNextRunAt())
                 .isEqualTo(store.rows.attempt(fence).getEndedAt().plus(Duration.ofMinutes(30)));
 
-        store.told(job, StoreFixture.succeeded(fence), true);
+        store.evidenceArrived(job, StoreFixture.succeeded(fence), true);
         Fence next = store.claimed(job);
         assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
         assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
@@ -159,8 +159,8 @@ public class EvidenceRuleTest {
     void closing_makes_hints_against_that_end_unread_again() {
         Fence first = store.sending();
         long job = first.jobId();
-        long against = store.told(job, outcome(job, "failed"), false);
-        store.told(job, outcome(job, "succeeded"), false);
+        long against = store.evidenceArrived(job, outcome(job, "failed"), false);
+        store.evidenceArrived(job, outcome(job, "succeeded"), false);
         store.writes.write(first);
         assertThat(store.rows.unread(job)).isEmpty();
         store.rows.isDue(job);
@@ -177,8 +177,8 @@ public class EvidenceRuleTest {
     void resolution_leaves_unread_what_contradicts_its_end() {
         ExpectedVersion failure = store.closedAsFailed();
         long job = failure.jobId();
-        store.told(job, outcome(job, "succeeded"), true);
-        long second = store.told(job, outcome(job, "another succeeded"), false);
+        store.evidenceArrived(job, outcome(job, "succeeded"), true);
+        long second = store.evidenceArrived(job, outcome(job, "another succeeded"), false);
         store.resolutions.applyAlone(ResolutionsTest.proposal(failure, Resolution.CONFIRM_SUCCEEDED));
         assertThat(store.rows.unread(job)).containsExactly(second);
         assertThat(store.claim(job).result()).isEqualTo(CLAIMED);

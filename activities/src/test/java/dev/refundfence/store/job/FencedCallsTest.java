@@ -51,7 +51,7 @@ public class FencedCallsTest {
     }
 
     @Test
-    void first_send_is_begun_with_the_order_from_the_row_and_its_words_are_kept() {
+    void first_send_is_begun_with_the_order_from_the_row_and_its_request_is_stored() {
         Fence fence = store.held();
         Begun begun = (Begun) store.begin(fence, NextAction.SEND);
         CallOrder order = begun.order();
@@ -203,13 +203,13 @@ public class FencedCallsTest {
     }
 
     @Test
-    void only_a_begun_call_has_an_outcome_and_the_first_word_stays() {
+    void only_a_begun_call_has_an_outcome_and_the_first_one_stays() {
         Fence fence = store.held();
-        store.heard(fence, new NotSent("refused"));
+        store.endedWithoutReply(fence, new NotSent("refused"));
         assertThat(store.rows.attempt(fence).getHeard()).isNull();
         store.begin(fence, NextAction.SEND);
-        store.heard(fence, new Unknown("timeout"));
-        store.heard(fence, new NotSent("refused"));
+        store.endedWithoutReply(fence, new Unknown("timeout"));
+        store.endedWithoutReply(fence, new NotSent("refused"));
         assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("unknown");
     }
 
@@ -240,7 +240,7 @@ public class FencedCallsTest {
     @Test
     void unread_hint_stops_a_send_and_a_look_up_comes_next() {
         Fence fence = store.held();
-        store.told(fence.jobId(), ProviderEvent.CHANGED, false);
+        store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
         assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
@@ -249,14 +249,14 @@ public class FencedCallsTest {
     @CsvSource({"false, begun", "true, unread_evidence"})
     void look_up_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
         Fence fence = store.takenOver(store.sending());
-        store.told(fence.jobId(), StoreFixture.succeeded(fence), proof);
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), proof);
         assertThat(AnswerWord.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(answer);
     }
 
     /** A claim for a second send, after a first one that was begun and ended as that. */
     private static Fence resending(ProviderOutcome first) {
         Fence fence = store.sending();
-        store.heard(fence, first);
+        store.endedWithoutReply(fence, first);
         store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
         return store.claimed(fence.jobId());
     }

@@ -51,7 +51,7 @@ public class FencedWritesTest {
         store.close();
     }
 
-    /** The four decisions, each by an answer of the provider that leads to it. */
+    /** The four decisions, each with a reply that leads to it. */
     enum Write {
         COMPLETE,
         RESCHEDULE,
@@ -93,8 +93,7 @@ public class FencedWritesTest {
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
     }
 
-    // The attempt alone does not tell: after a failover that lost a COMMIT, another claim may have been given the same
-    // number.
+    // The attempt is not enough: after a failover that lost a COMMIT, another claim may have the same number.
     @ParameterizedTest
     @EnumSource(Write.class)
     void claim_of_the_same_number_and_another_id_changes_no_row(Write write) {
@@ -103,7 +102,7 @@ public class FencedWritesTest {
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
     }
 
-    // The id alone does not tell either: the row of an older attempt must not be found by it.
+    // The claim id is not enough either: it must not match with an older attempt.
     @ParameterizedTest
     @EnumSource(Write.class)
     void claim_of_the_same_id_and_another_number_changes_no_row(Write write) {
@@ -115,7 +114,7 @@ public class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource(Write.class)
-    void lease_that_is_over_and_that_nobody_took_still_belongs_to_its_holder(Write write) {
+    void expired_lease_without_a_takeover_still_belongs_to_its_holder(Write write) {
         Fence fence = store.sending();
         store.rows.leaseIsOver(fence.jobId());
         assertThat(write.by(fence).result()).isEqualTo(APPLIED);
@@ -164,7 +163,7 @@ public class FencedWritesTest {
     }
 
     @Test
-    void complete_books_the_money_the_business_row_the_record_and_the_event_together() {
+    void complete_books_the_money_the_booking_the_record_and_the_event_together() {
         Fence fence = store.sending();
         WriteAnswer applied = Write.COMPLETE.by(fence);
         long job = fence.jobId();
@@ -230,9 +229,9 @@ public class FencedWritesTest {
     }
 
     @Test
-    void send_that_ended_in_silence_is_looked_up() {
+    void send_without_a_reply_is_looked_up() {
         Fence fence = store.sending();
-        store.heard(fence, new Unknown("timeout"));
+        store.endedWithoutReply(fence, new Unknown("timeout"));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(RECONCILE);
         assertThat(refund.reason()).isEqualTo("outcome unknown: timeout");
@@ -242,7 +241,7 @@ public class FencedWritesTest {
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
     void send_that_never_left_is_repeated_after_the_wait_that_was_asked_for(Duration asked, Duration obeyed) {
         Fence fence = store.sending();
-        store.heard(fence, new NotSent("rate_limited", asked));
+        store.endedWithoutReply(fence, new NotSent("rate_limited", asked));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(SEND);
         assertThat(refund.dueIn()).isEqualTo(obeyed);
@@ -264,7 +263,7 @@ public class FencedWritesTest {
         assertThat(store.writes.preview(fence)).isEqualTo(CallReport.Verdict.FAIL);
         List<String> answers = meeting.of(
                 store,
-                () -> "told " + store.told(fence.jobId(), StoreFixture.succeeded(fence), true),
+                () -> "told " + store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), true),
                 () -> store.writes.write(fence).refund().state().word());
         assertThat(answers).endsWith("succeeded");
         assertThat(store.rows.unread(fence.jobId())).isEmpty();

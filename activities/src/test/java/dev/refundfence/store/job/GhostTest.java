@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A ghost is a statement whose client has given up and which the server carries out later. Here the old holder wants to send the refund
- * again; its statement is at the server and waits for the row's lock, which its successor holds; the old holder's connection is cut; the
- * successor commits; and the server carries the ghost out.
+ * A ghost is a statement that the server runs after its client has given up. Here the old holder tries to reschedule a
+ * send, and its statement waits for the row lock, which its successor holds. The old holder's connection is cut, the
+ * successor commits, and the server runs the ghost.
  */
 @Tag("service")
 public class GhostTest {
@@ -118,7 +118,7 @@ public class GhostTest {
     }
 
     @Test
-    void ghost_without_the_fence_takes_the_refund_from_its_holder_and_what_he_heard_is_not_booked() {
+    void ghost_without_the_fence_takes_the_refund_from_its_holder_and_its_reply_is_not_booked() {
         Fence old = store.sending();
         Fence successor = haunt(AUTOCOMMIT, withoutTheFence(old), () -> takingOver(old));
         assertThat(complete(successor)).isEqualTo(WriteAnswer.SUPERSEDED);
@@ -126,10 +126,10 @@ public class GhostTest {
     }
 
     @Test
-    void statement_of_a_transaction_is_no_ghost_even_without_the_fence_because_nobody_commits_it() {
+    void statement_of_a_transaction_is_no_ghost_even_without_the_fence_because_it_is_never_committed() {
         Fence old = store.sending();
         haunt(TRANSACTION, withoutTheFence(old), () -> completing(store.takenOver(old)));
-        // Under the row's lock: it is given when the server has rolled back what nobody committed.
+        // Takes the row lock, which is free once the server has rolled the open transaction back.
         RefundJobsRecord row = store.transactions.read(sql -> LockedRefund.lock(sql, old.jobId()).row);
         assertThat(row.getState()).isEqualTo("succeeded");
     }
@@ -148,7 +148,7 @@ public class GhostTest {
     }
 
     /**
-     * The whole story.
+     * Runs the scenario.
      *
      * @param successor writes first and holds the row's lock until the ghost waits for it
      * @return what the successor got

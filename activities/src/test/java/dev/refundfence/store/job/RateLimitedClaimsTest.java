@@ -27,10 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One budget for both lanes and all instances. Each {@link RateLimitedClaims} stands for an instance. */
+/** One rate limit for both lanes and all instances. Each {@link RateLimitedClaims} stands for an instance. */
 @Tag("service")
 public class RateLimitedClaimsTest {
-    /** Calls a second at which the first call uses the budget up for the whole test. */
+    /** A rate so low that the first call uses it up for the whole test. */
     private static final double ONE_CALL = 0.001;
 
     static StoreFixture store;
@@ -46,7 +46,7 @@ public class RateLimitedClaimsTest {
     }
 
     @BeforeEach
-    void budgetIsUnused() {
+    void resetRateLimit() {
         paidUntil("-1 DAY");
         store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR");
         store.rows.execute("UPDATE provider_switches SET calls_per_second = NULL");
@@ -134,9 +134,9 @@ public class RateLimitedClaimsTest {
     }
 
     @Test
-    void stored_proof_needs_no_budget() {
+    void stored_proof_needs_no_rate_limit() {
         long job = store.accepted();
-        store.told(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         paidUntil("1 DAY");
         assertThat(fast(instance(50), job)).isEqualTo(CLAIMED);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the list of all code that writes a refund's row, against the one that {@code docs/fencing.md} gives to its readers. */
+/** Compares the code that writes a refund's row with the list in {@code docs/fencing.md}. */
 class RowWritersTest {
 
     private static final Path HOME = Path.of(System.getProperty("refunds.home", ".."));

@@ -80,7 +80,7 @@ final class ScriptRun implements AutoCloseable {
         return calls.size() == 1 ? List.of(answer(line.requests().getFirst(), sessions)) : Together.run(calls);
     }
 
-    /** The model expects no exception, so each is a difference, and told with its story. */
+    /** The model expects no exception, so each one is a difference and is reported with its script. */
     private static String answer(Request ask, List<ScriptedOperation> sessions) {
         try {
             return sessions.get(ask.session()).carryOut(ask.operation());

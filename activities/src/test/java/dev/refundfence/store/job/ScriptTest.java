@@ -92,7 +92,7 @@ class ScriptTest {
 
     // Random stories seldom get as far as the next two.
     @Test
-    void a_hint_of_a_bounce_is_read_after_a_person_overrules_a_failure() {
+    void a_hint_of_a_return_is_read_after_an_operator_overrules_a_failure() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),

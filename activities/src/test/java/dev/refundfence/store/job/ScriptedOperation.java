@@ -29,7 +29,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 
-/** Carries out the model's operations with the real store, and puts its answers into the model's words. */
+/** Runs the model's operations on the real store, and converts the results to the model's terms. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
     private static final CallResult.Reply WORDS = new CallResult.Reply("200", null, "{}");
@@ -83,7 +83,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    /** Takes the model's decision, and tells what the real policy read and whether it would have booked. */
+    /** Applies the model's decision, and records what the real policy read and whether it would have booked. */
     private String write(Operation.Write write) {
         StringBuilder read = new StringBuilder();
         WriteAnswer answer = session.writes.write(
@@ -139,13 +139,13 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    /** Looking again needs no second person; everything else is judged at the proposal and again at the approval. */
+    /** Looking up again needs no approval; everything else is checked at the proposal and again at the approval. */
     private String resolve(Operation.Resolve resolving) {
         Resolution resolution = resolving.resolution();
         Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
                 ? new Proposal.Moved(refundId(resolving.anew()), null)
                 : null;
-        // Words of its own: the same words again would be the same resolution, which the model does not know.
+        // Unique text: identical text would be the same proposal, which the model does not represent.
         Proposal.Grounds grounds = new Proposal.Grounds("seen", "line " + UUID.randomUUID() + " of the script");
         Proposal proposal = new Proposal(seen(resolving.version()), resolution, grounds, moved, "ann");
         ResolutionAnswer answer = resolution == Resolution.LOOK_UP_AGAIN

@@ -33,7 +33,7 @@ import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** The refund of one script: which real ids stand for the model's numbers, and how its rows read in the model's words. */
+/** The refund of one script: maps the model's numbers to real ids, and its rows to the model's terms. */
 final class ScriptedRefund {
     private static final long AMOUNT = 1_500;
 
@@ -68,7 +68,7 @@ final class ScriptedRefund {
         return transactions.read(this::standing);
     }
 
-    /** After every operation, so in as few questions as will do. */
+    /** Runs after every operation, so it uses few queries. */
     private Snapshot standing(DSLContext sql) {
         Record row = sql.select(REFUND_JOBS.fields())
                 .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS, DatabaseClock.NOW)

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Takes every row of the table on a real server. A row for which nobody wrote a way does not compile: the switch has no default. */
+/**
+ * Takes every row of the transition table on a real server. The switch has no default, so a new row needs a case here.
+ */
 @Tag("service")
 public class TransitionsTest {
     static StoreFixture store;
@@ -65,7 +67,7 @@ public class TransitionsTest {
                 });
     }
 
-    /** Makes a refund go this way, as its last step. Answers its row. */
+    /** Makes a refund take this transition as its last step. Returns its id. */
     private static long take(RefundTransitions.Row row) {
         return switch (row.cause()) {
             case ACCEPTED -> store.accepted();
@@ -95,7 +97,7 @@ public class TransitionsTest {
     }
 
     private static long confirmedAfterFailure(ExpectedVersion failure) {
-        store.told(failure.jobId(), new ProviderOutcome.Succeeded("pr-" + failure.jobId()), true);
+        store.evidenceArrived(failure.jobId(), new ProviderOutcome.Succeeded("pr-" + failure.jobId()), true);
         return resolved(Resolution.CONFIRM_SUCCEEDED, failure);
     }
 

@@ -71,7 +71,7 @@ public class BookAuditTest {
     }
 
     @Test
-    void business_row_that_differs_from_its_success_is_named() {
+    void booking_that_differs_from_its_success_is_named() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         store.asOwner("UPDATE payment_refunds SET amount_minor = 1400 WHERE job_id = " + fence.jobId());

@@ -128,7 +128,7 @@ public class OverdueRefundsTest {
     }
 
     @Test
-    void row_that_somebody_is_writing_is_passed_over() {
+    void locked_row_is_skipped() {
         long written = due("1 HOUR");
         long free = due("1 HOUR");
         List<RefundKey> found = store.transactions.write(sql -> {
@@ -146,7 +146,7 @@ public class OverdueRefundsTest {
 
     private long doubted(String since) {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
+        store.evidenceArrived(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
 
         moveEvidence(success.jobId(), since);
         return success.jobId();

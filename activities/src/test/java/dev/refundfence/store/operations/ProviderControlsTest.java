@@ -61,7 +61,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void provider_that_nobody_switched_sends_as_configured() {
+    void provider_without_controls_sends_as_configured() {
         assertThat(switches.of("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
     }
 
@@ -89,7 +89,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void pause_that_lasts_is_asked_about_ever_less_often() {
+    void long_pause_is_polled_less_and_less_often() {
         long job = store.accepted();
         switches.change(StoreFixture.LEDGER, PAUSE, ADA);
         assertThat(store.claim(job).refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
@@ -100,7 +100,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void budget_and_pause_are_changed_each_for_itself() {
+    void rate_limit_and_pause_are_changed_independently() {
         switches.change("ledger-two", new Change(null, 12.5), ADA);
         ProviderControl both = switches.change("ledger-two", PAUSE, ADA);
         assertThat(switches.change("ledger-two", new Change(null, 9.0), new By("bob", "less is enough")))
@@ -114,7 +114,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void our_own_pause_leaves_a_persons_reason_alone() {
+    void our_own_pause_leaves_an_operators_reason_alone() {
         assertThat(switches.pauseBecause("credentials_refused", "ledger-three")).isTrue();
         assertThat(switches.pauseBecause("credentials_refused", "ledger-three")).isFalse();
         switches.change("ledger-three", PAUSE, ADA);
@@ -152,7 +152,7 @@ class ProviderControlsTest {
     @Test
     void claim_from_before_an_adoption_plans_no_send() {
         Fence fence = store.sending();
-        store.heard(fence, new ProviderOutcome.NotSent("connection_refused"));
+        store.endedWithoutReply(fence, new ProviderOutcome.NotSent("connection_refused"));
         server.adopt(ADA);
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
@@ -181,9 +181,9 @@ class ProviderControlsTest {
         assertThat(cancel(job)).isInstanceOf(CancelAnswer.Cancelled.class);
     }
 
-    /** Else one that was lost could be accepted as one to be sent, after the others were turned. */
+    /** Otherwise a lost refund could be accepted for sending after the others were turned into look-ups. */
     @Test
-    void adoption_waits_for_whoever_is_being_accepted() {
+    void adoption_waits_for_refunds_that_are_being_accepted() {
         server.adopt(ADA);
         store.rows.execute("UPDATE database_identity SET adopted_at = NULL");
         String payment = store.payment();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the sweep costs while twelve thousand refunds wait, each for a good reason. */
+/** The cost of a sweep while twelve thousand refunds are waiting and none of them is overdue. */
 @Tag("service")
 class SweepCostTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which event may be told when, and who gets it. */
+/** Which event may be delivered when, and which sender gets it. */
 @Tag("service")
 public class OutboxTest {
     private static final Duration HOLD = Duration.ofSeconds(30);
@@ -44,7 +44,7 @@ public class OutboxTest {
     private final Outbox outbox = new Outbox(store.transactions);
 
     @BeforeEach
-    void nothingIsToBeTold() {
+    void emptyOutbox() {
         store.rows.execute("DELETE FROM outbox_events");
     }
 
@@ -62,7 +62,7 @@ public class OutboxTest {
     }
 
     @Test
-    void event_that_comes_while_the_one_before_it_is_being_told_waits_too() {
+    void event_that_comes_while_the_one_before_it_is_being_delivered_waits_too() {
         long job = store.accepted();
         OutgoingEvent accepted = taken();
         store.cancels.cancel(store.rows.key(job));
@@ -72,7 +72,7 @@ public class OutboxTest {
     }
 
     @Test
-    void event_that_is_just_being_put_off_hears_that_its_turn_has_come() {
+    void event_that_is_being_postponed_still_becomes_due_when_its_predecessor_ends() {
         store.closedAsSucceeded();
         OutgoingEvent accepted = taken();
         everythingIsDue();
@@ -88,7 +88,7 @@ public class OutboxTest {
     }
 
     @Test
-    void one_page_after_another_is_looked_at_until_something_may_be_told() {
+    void take_reads_pages_until_it_finds_a_deliverable_event() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
         outbox.take(10, HOLD);
@@ -100,7 +100,7 @@ public class OutboxTest {
     }
 
     @Test
-    void whoever_takes_an_event_and_dies_costs_its_hold() {
+    void event_of_a_dead_sender_is_due_again_after_the_hold() {
         store.accepted();
         OutgoingEvent first = taken();
         assertThat(outbox.take(10, HOLD)).isEmpty();
@@ -158,7 +158,7 @@ public class OutboxTest {
     }
 
     @Test
-    void events_are_forgotten_by_their_age_whatever_became_of_them() {
+    void events_are_pruned_by_age_whether_delivered_or_not() {
         store.closedAsSucceeded();
         outbox.delivered(taken().id());
         store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Races at a closed refund: its claim, call and write against new evidence, a person's resolution and each other, in both orders,
- * at each place where they can meet. Columns: how it stands; the step that gets there first, and its answer; the one
- * that finds it there, and its answer; how the refund ends, with its newest attempt; unread evidence; what is booked.
+ * Races on a closed refund: its claim, call and write against new evidence, a resolution and each other, in both orders
+ * and at each meeting point. Columns: the start; the first step and its result; the second step and its result; the
+ * final state with its newest attempt; unread evidence; the booked amount.
  */
 @Tag("service")
 class LateRaceTest {

@@ -27,11 +27,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed refund against which evidence came, and what everybody knows of it before anything meets there.
+ * A closed refund with evidence against it, as both steps of a race see it at the start.
  *
  * @param claim the claim that verifies it; null while none does
- * @param asking the name of the claim that is asked for, the same when it is asked again
- * @param proposal what a person proposed; null for a success
+ * @param asking the claim id to use, the same for a repeat
+ * @param proposal what an operator proposed; null for a success
  */
 record LateScene(
         StoreFixture store,
@@ -41,7 +41,7 @@ record LateScene(
         UUID asking,
         @Nullable Long proposal) {
 
-    /** How a refund stands when two steps meet at it. */
+    /** The refund's state at the start of a race. */
     enum Start {
         /** Booked, and an event says that its money came back. */
         DOUBTED,
@@ -49,9 +49,9 @@ record LateScene(
         VERIFYING,
         /** As verifying, and the claim's lease is over. */
         VERIFYING_TOO_LONG,
-        /** Failed, the provider proved that the money moved, and a person proposed to book it. */
+        /** Failed, the provider proved that the money moved, and an operator proposed to book it. */
         FAILURE_DOUBTED,
-        /** As failure doubted, and a claim verified it before the person looked. */
+        /** As failure doubted, and a claim verified it before the operator looked. */
         FAILURE_VERIFYING;
 
         static Start of(String words) {
@@ -59,10 +59,10 @@ record LateScene(
         }
     }
 
-    /** What moves a closed refund, or bears on that. */
+    /** The steps that can change a closed refund or affect its next change. */
     enum Step {
         CLAIM,
-        /** Asked by somebody else at the same time. */
+        /** A concurrent claim with another id. */
         CLAIM_OTHER,
         BEGIN,
         BOUNCE,
@@ -71,7 +71,7 @@ record LateScene(
         OBSERVE,
         RESOLVE;
 
-        // A bounce is of a success, what a person books and a claim confirms is of a failure.
+        // A return needs a success; booking and confirming need a failure.
         private static final Map<Step, Set<Step>> NEVER_MEETS = Map.of(
                 CLAIM, Set.of(CONFIRMED),
                 BEGIN, Set.of(CLAIM_OTHER),
@@ -90,7 +90,7 @@ record LateScene(
             return NEVER_MEETS.containsKey(this) && !NEVER_MEETS.get(this).contains(second);
         }
 
-        /** Takes the step. Answers the answer's word, such as {@code already_applied}. */
+        /** Takes the step and returns the code of its result, such as {@code already_applied}. */
         String by(LateScene scene) {
             return AnswerWord.of(scene.answer(this));
         }
@@ -108,13 +108,13 @@ record LateScene(
 
     private static LateScene success(StoreFixture store) {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), bounced(success), false);
+        store.evidenceArrived(success.jobId(), bounced(success), false);
         return scene(store, success);
     }
 
     private static LateScene failure(StoreFixture store) {
         ExpectedVersion failure = store.closedAsFailed();
-        store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
+        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
         return scene(store, failure);
     }
 
@@ -139,7 +139,7 @@ record LateScene(
         return new LateScene(store, closed, claim, asking, ((AwaitingApproval) waiting).id());
     }
 
-    /** Both answers, where the refund stands, how much evidence is unread, and what is booked in minor units. */
+    /** Both results, the refund's state, the number of unread observations, and the booked amount in minor units. */
     List<String> end(List<String> answers) {
         var job = store.rows.job(closed.jobId());
         return List.of(

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** What holds after every race, whatever came of it. All of it is read from the rows. */
+/** The invariants after every race, read from the rows. */
 final class RaceChecks {
 
     private static final List<String> TAKING = List.of(Cause.CLAIMED.word(), Cause.TAKEN_OVER.word());
@@ -50,7 +50,10 @@ final class RaceChecks {
         assertThat(moves).extracting(RefundTransitionsRecord::getAttempt).isSorted();
     }
 
-    /** Each record goes on where the one before ended, up to where the refund stands; each claim and each end has its own. */
+    /**
+     * Each transition starts where the previous one ended, up to the current state. Each claim and each end of a claim
+     * has its own.
+     */
     private void everyMoveHasOneRecord() {
         List<String> from = new ArrayList<>();
         List<String> to = new ArrayList<>();
@@ -88,7 +91,7 @@ final class RaceChecks {
                 .allSatisfy(claim -> assertThat(claim.getEndedAs()).isNotNull());
     }
 
-    /** A success that is not booked, and whatever is unread, will be judged: the refund is held, or due for a look-up. */
+    /** An unbooked success and unread evidence will be evaluated: the refund is held, or due for a look-up. */
     private void noEvidenceIsLost() {
         RefundHistory history = scene.store().rows.history(scene.job());
         boolean unbooked = !job.getState().equals("succeeded")

@@ -38,7 +38,7 @@ public enum RaceMeeting {
         }
     };
 
-    /** The answers of both. */
+    /** Both results. */
     public abstract List<String> of(StoreFixture store, Callable<String> first, Callable<String> second)
             throws Exception;
 }

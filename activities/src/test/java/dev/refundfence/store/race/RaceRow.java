@@ -13,19 +13,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * One row of the table of races: what is declared before anything runs.
+ * One row of {@code races.txt}: a race and its expected end.
  *
  * @param line the row as it is written, and as the report shows it
- * @param start how the refund stands
+ * @param start the refund's state at the start
  * @param first the step that gets there first
- * @param second the step that finds the first one there
- * @param end what must come of it
+ * @param second the other step
+ * @param end the expected end
  */
 record RaceRow(String line, RaceStart start, Side first, Side second, End end) {
 
     private static final int COLUMNS = 8;
 
-    /** A step and whose it is; written as {@code write, copy}. */
+    /** A step and its actor, written as {@code write, copy}. */
     record Side(RaceStep step, RaceManner manner) {
 
         static Side of(String words) {
@@ -39,7 +39,7 @@ record RaceRow(String line, RaceStart start, Side first, Side second, End end) {
     }
 
     /**
-     * What came of it.
+     * The end of a race.
      *
      * @param answers both, in the order of the steps
      * @param row state, newest attempt, and while the refund is open what comes next
@@ -72,7 +72,7 @@ record RaceRow(String line, RaceStart start, Side first, Side second, End end) {
         return new RaceRow(line, RaceStart.of(words.get(0)), Side.of(words.get(1)), Side.of(words.get(3)), end);
     }
 
-    /** Of the one side that is not plain, if any: no row has two of these. */
+    /** The manner of the side that is not plain, if any. A row has at most one. */
     RaceManner manner() {
         return first.manner() == RaceManner.PLAIN ? second.manner() : first.manner();
     }

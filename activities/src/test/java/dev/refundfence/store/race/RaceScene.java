@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A refund at its start, and what everybody knows of it by then. Read once, before anything meets: both steps are decided on this.
+ * A refund at the start of a race. Read once; both steps are based on this snapshot.
  *
  * @param row the refund itself
  * @param claims all that were ever given, oldest first
- * @param proposals the ids of what people proposed
+ * @param proposals the ids of the operators' proposals
  */
 record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRecord> claims, List<Long> proposals) {
 
@@ -46,13 +46,13 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
         return Jobs.key(row);
     }
 
-    /** A claim id of its own for each who asks; a copy of the same asking has the same. */
+    /** Each claimer has its own claim id; a copy has the same one. */
     UUID claimId(String asked, RaceManner manner) {
         String asker = job() + asked + (manner == RaceManner.OTHER);
         return UUID.nameUUIDFromBytes(asker.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The newest claim; somebody else's is the one before. */
+    /** The newest claim; for {@code OTHER}, the one before. */
     RefundAttemptsRecord claim(RaceManner manner) {
         return newest(claims, manner);
     }
@@ -61,7 +61,7 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
         return fence(claim(manner));
     }
 
-    /** The newest call that nothing was heard of yet; somebody else hears of the one before. */
+    /** The newest call without a result; for {@code OTHER}, the one before. */
     RefundAttemptsRecord unheard(RaceManner manner) {
         return newest(
                 claims.stream()
@@ -70,7 +70,7 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
                 manner);
     }
 
-    /** Approves the proposal; the other person decides the opposite, alone. */
+    /** Approves the proposal; for {@code OTHER}, applies the opposite resolution without approval. */
     ResolutionAnswer resolve(StoreFixture over, RaceManner manner) {
         ExpectedVersion review = new ExpectedVersion(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
         return manner == RaceManner.OTHER

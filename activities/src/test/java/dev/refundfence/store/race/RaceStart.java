@@ -12,7 +12,7 @@ import dev.refundfence.store.review.ResolutionsTest;
 import java.time.Duration;
 import java.util.Locale;
 
-/** How a refund stands when two steps meet at it. Always one in which the first of the two may be taken. */
+/** The refund's state at the start of a race. The first step is always possible in it. */
 enum RaceStart {
     /** Accepted, due for its first send, never claimed. */
     READY,
@@ -22,21 +22,21 @@ enum RaceStart {
     HELD,
     /** As held, and the lease is over. */
     HELD_TOO_LONG,
-    /** Claim 1 holds it, its send was begun, and nothing was heard. */
+    /** Claim 1 holds it and has begun its send; no result is stored. */
     SENDING,
-    /** The send of claim 1 was begun, nothing was heard, and it was given back for a look-up that is due. */
+    /** The send of claim 1 has no result, and a look-up is due. */
     UNANSWERED,
     /** As sending, and then claim 2 took it over for a look-up that was not begun. */
     TAKEN_OVER,
     /** As taken over, and the look-up was begun, so that two calls are without an answer. */
     LOOKING_UP,
-    /** As looking up, and the look-up's answer was stored and not judged. */
+    /** As looking up, and the look-up's reply is stored but not evaluated. */
     LOOKED_UP,
     /** As looked up, and the lease of claim 2 is over. */
     LOOKED_UP_TOO_LONG,
-    /** Claim 1 was lost before its send; claim 2 looked up, nothing was heard, and gave it back for a send that is due. */
+    /** Claim 1 was lost before its send; claim 2 looked up without a result, and a send is due. */
     NEVER_SENT,
-    /** Claim 1 sent it two hours ago and handed it to a person; a resolution was proposed. */
+    /** Claim 1 sent it two hours ago and moved it to review; a resolution was proposed. */
     REVIEW,
     /** As review, and evidence took it out of there while the proposal waits; due for a look-up. */
     REOPENED,

@@ -14,29 +14,31 @@ import dev.refundfence.store.job.FencedCalls;
 import java.time.Duration;
 import java.util.Locale;
 
-/** All that moves a refund, or bears on its next move: the real code, called with what was known at the start. */
+/**
+ * The steps that can change a refund or affect its next change: the real code, called with what was known at the start.
+ */
 enum RaceStep {
     CLAIM,
-    /** The same question as a claim, asked because a lease was seen to be over. */
+    /** A claim that is made because the lease has expired. */
     TAKEOVER,
     BEGIN,
-    /** The holder's write, which judges the evidence. The next four are the same write with a given decision. */
+    /** The holder's write, which evaluates the evidence. The next four are the same write with a forced decision. */
     WRITE,
     COMPLETE,
     RESCHEDULE,
     FAIL,
     REVIEW,
-    /** The answer to a call of which nothing was heard, told by whoever made it. */
+    /** Stores the reply to a call that has no result yet. */
     OBSERVE,
     CANCEL,
-    /** A person approves what another one proposed first; the other proposal stands beside it. */
+    /** An operator approves another operator's proposal. */
     RESOLVE;
 
     static RaceStep of(String words) {
         return valueOf(words.toUpperCase(Locale.ROOT));
     }
 
-    /** Takes the step. Answers the answer's word, such as {@code already_applied}. */
+    /** Takes the step and returns the code of its result, such as {@code already_applied}. */
     String by(RaceScene scene, RaceManner manner) {
         return AnswerWord.of(answer(scene, manner));
     }
@@ -66,13 +68,13 @@ enum RaceStep {
         return store.answered(fence, kind, outcome);
     }
 
-    /** Whose step it is, where that is not plain. */
+    /** Who takes a step. */
     enum RaceManner {
-        /** The step of whoever the start gives it to: the newest holder, the caller, the first who proposed. */
+        /** The usual actor: the newest holder, the caller, or the first operator who proposed. */
         PLAIN,
         /** The same execution once more, as when a step is delivered twice. */
         COPY,
-        /** Somebody else's: another claimer, the holder before, another call's answer, another person. */
+        /** Another actor: another claimer, the previous holder, another call's reply, or another operator. */
         OTHER;
 
         static RaceManner of(String words) {

@@ -24,13 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each step that moves a refund against each other one, in both orders, at each place where they can meet. What must come of it stands
- * in {@code races.txt}. There is no second order of a step and itself: its two rows are the same execution once more, and somebody
- * else's.
+ * Races every step against every other, in both orders and at each meeting point. {@code races.txt} has the expected
+ * ends. A step races itself in two rows: as a repeat of the same execution, and taken by another actor.
  */
 @Tag("service")
 class RaceTest {
-    /** A write that comes first is tried with each decision. One that comes second judges for itself what it finds. */
+    /** A write that comes first is tried with each decision. One that comes second decides for itself. */
     private static final Set<RaceStep> DECIDED =
             Set.of(RaceStep.COMPLETE, RaceStep.RESCHEDULE, RaceStep.FAIL, RaceStep.REVIEW);
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a person confirms to have moved is booked as it moved, whatever was ordered and whatever room the payment has. */
+/**
+ * The amount that an operator confirms is booked as it is, whatever was ordered and whatever is left of the payment.
+ */
 @Tag("service")
 public class MovedMoneyTest {
     static StoreFixture store;
@@ -68,7 +70,7 @@ public class MovedMoneyTest {
     }
 
     @Test
-    void promise_of_another_refund_is_no_room_and_taking_it_back_opens_none_that_is_not_there() {
+    void reservation_of_another_refund_counts_and_releasing_it_first_reduces_the_excess() {
         String payment = store.payment(3_000, "EUR");
         long other = store.accepted(payment);
         ExpectedVersion review = reviewOf(payment);
@@ -81,7 +83,7 @@ public class MovedMoneyTest {
     }
 
     @Test
-    void bounce_of_what_was_beyond_the_room_opens_no_more_than_was_captured() {
+    void return_of_what_was_beyond_the_room_opens_no_more_than_was_captured() {
         ExpectedVersion review = reviewOf(store.payment(2_000, "EUR"));
         confirm(review, 2_600L);
         store.returned(review.jobId());
@@ -94,18 +96,18 @@ public class MovedMoneyTest {
         String payment = store.payment(2_000, "EUR");
         ExpectedVersion failure = failedOn(payment);
         store.accepted(payment);
-        store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
+        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
         assertThat(confirm(failure, null)).isInstanceOf(Applied.class);
         assertThat(balance(failure)).containsExactly(1_500L, 1_500L, 1_000L);
         assertThat(store.rows.job(failure.jobId()).getFailureCode()).isNull();
     }
 
     @Test
-    void success_after_a_failure_needs_the_providers_verified_word_about_this_very_refund() {
+    void success_after_a_failure_needs_the_providers_proof_for_this_refund() {
         ExpectedVersion failure = failedOn(store.payment());
         assertThat(confirm(failure, null)).isInstanceOf(ReviewChanged.class);
-        store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), false);
-        store.told(failure.jobId(), new Succeeded("pr-another"), true);
+        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), false);
+        store.evidenceArrived(failure.jobId(), new Succeeded("pr-another"), true);
         assertThat(confirm(failure, null)).isInstanceOf(ReviewChanged.class);
         assertThat(balance(failure)).containsExactly(0L, 0L, 0L);
     }

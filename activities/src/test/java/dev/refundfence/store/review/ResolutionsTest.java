@@ -65,7 +65,7 @@ public class ResolutionsTest {
     }
 
     @Test
-    void confirmed_success_books_the_business_row_the_evidence_and_the_event_together() {
+    void confirmed_success_books_the_booking_the_evidence_and_the_event_together() {
         ExpectedVersion review = store.inReview();
         Applied applied = (Applied) resolve(review, Resolution.CONFIRM_SUCCEEDED);
         long job = review.jobId();
@@ -82,7 +82,7 @@ public class ResolutionsTest {
     }
 
     @Test
-    void success_over_another_amount_tells_what_moved() {
+    void success_over_another_amount_publishes_what_moved() {
         ExpectedVersion review = store.inReview();
         Proposal.Moved moved = new Proposal.Moved("pr-" + review.jobId(), 1_000L);
         Proposal.Grounds seen = new Proposal.Grounds("ticket 7", "seen at the provider");
@@ -104,7 +104,7 @@ public class ResolutionsTest {
     }
 
     @Test
-    void look_up_again_and_send_again_are_due_at_once_and_keep_the_promise() {
+    void look_up_again_and_send_again_are_due_at_once_and_keep_the_reservation() {
         ExpectedVersion lookUp = store.inReview();
         assertThat(((Applied) resolve(lookUp, Resolution.LOOK_UP_AGAIN))
                         .status()
@@ -137,10 +137,10 @@ public class ResolutionsTest {
     @EnumSource(
             value = Resolution.class,
             names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
-    void new_evidence_stops_what_rests_on_silence(Resolution resolution) {
+    void new_evidence_stops_resolutions_that_assume_nothing_moved(Resolution resolution) {
         ExpectedVersion review = store.inReview();
         long waiting = proposed(review, resolution);
-        store.told(review.jobId(), new Succeeded("pr-x"), false);
+        store.evidenceArrived(review.jobId(), new Succeeded("pr-x"), false);
         assertThat(resolve(review, resolution)).isInstanceOf(ReviewChanged.class);
         assertThat(store.resolutions.approve(waiting, "bob")).isInstanceOf(ReviewChanged.class);
         assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("ready");
@@ -174,14 +174,14 @@ public class ResolutionsTest {
     @Test
     void old_key_does_not_matter_where_no_send_can_have_arrived() {
         Fence fence = store.sending();
-        store.heard(fence, new NotSent("connection refused"));
+        store.endedWithoutReply(fence, new NotSent("connection refused"));
         ExpectedVersion review = store.toReview(fence);
         store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
         assertThat(resolve(review, Resolution.SEND_AGAIN)).isInstanceOf(Applied.class);
     }
 
     @Test
-    void proposal_changes_nothing_until_another_person_approves_it() {
+    void proposal_changes_nothing_until_another_operator_approves_it() {
         ExpectedVersion review = store.inReview();
         RefundJobsRecord before = store.rows.job(review.jobId());
         long id = proposed(review, Resolution.CONFIRM_SUCCEEDED);
@@ -210,7 +210,7 @@ public class ResolutionsTest {
         ExpectedVersion review = store.inReview();
         long success = proposed(review, Resolution.CONFIRM_SUCCEEDED);
         resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
-        store.told(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
+        store.evidenceArrived(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
         assertThat(store.resolutions.approve(success, "bob"))
                 .isEqualTo(new ReviewChanged(RefundState.FAILED, new Attempt(1)));
         assertThat(store.rows.paymentOf(review.jobId()).getRefundedMinor()).isZero();
@@ -242,7 +242,7 @@ public class ResolutionsTest {
     }
 
     @Test
-    void resolution_that_nobody_proposed_is_not_found_and_one_without_what_moved_is_refused() {
+    void unknown_resolution_is_not_found_and_one_without_what_moved_is_refused() {
         assertThat(store.resolutions.approve(999_999, "bob")).isEqualTo(new NotFound());
         assertThatThrownBy(() -> new Proposal(
                         store.inReview(),

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the desk lists and shows. */
+/** What the review desk lists and shows. */
 @Tag("service")
 class ReviewsTest {
     static StoreFixture store;
@@ -64,7 +64,7 @@ class ReviewsTest {
     }
 
     @Test
-    void proposal_that_waits_for_a_second_person_is_part_of_the_review_as_long_as_it_fits() {
+    void proposal_that_waits_for_a_second_operator_is_part_of_the_review_as_long_as_it_fits() {
         ExpectedVersion review = store.inReview();
         AwaitingApproval proposed = (AwaitingApproval)
                 store.resolutions.propose(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
@@ -75,9 +75,9 @@ class ReviewsTest {
     }
 
     @Test
-    void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_a_person_books_it() {
+    void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_an_operator_books_it() {
         ExpectedVersion failure = store.closedAsFailed();
-        store.told(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
+        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
         assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
         ExpectedVersion looked = verified(failure, new VerifyDecision.Confirmed());
         assertThat(listed(failure.jobId()).reason()).isEqualTo("succeeded_after_failed");
@@ -86,9 +86,9 @@ class ReviewsTest {
     }
 
     @Test
-    void evidence_against_a_success_that_nobody_confirmed_is_listed() {
+    void unconfirmed_evidence_against_a_success_is_listed() {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), new Failed("pr-" + success.jobId(), "account_closed"), false);
+        store.evidenceArrived(success.jobId(), new Failed("pr-" + success.jobId(), "account_closed"), false);
         verified(success, new VerifyDecision.GivenUp());
         OpenReview listed = listed(success.jobId());
         assertThat(listed.reason()).isEqualTo("late_evidence_unconfirmed");
@@ -98,7 +98,7 @@ class ReviewsTest {
     @Test
     void success_beside_another_one_is_listed() {
         ExpectedVersion success = store.closedAsSucceeded();
-        store.told(success.jobId(), new Succeeded("pr-second"), false);
+        store.evidenceArrived(success.jobId(), new Succeeded("pr-second"), false);
         verified(success, new VerifyDecision.PaidTwice());
         assertThat(listed(success.jobId()).reason()).isEqualTo("paid_twice");
     }
@@ -111,11 +111,11 @@ class ReviewsTest {
     }
 
     @Test
-    void success_whose_money_came_back_is_offered_to_nobody() {
+    void returned_success_is_not_listed() {
         ExpectedVersion failure = store.closedAsFailed();
         String refund = "pr-" + failure.jobId();
-        store.told(failure.jobId(), new Succeeded(refund), true);
-        store.told(failure.jobId(), new Failed(refund, "returned"), true);
+        store.evidenceArrived(failure.jobId(), new Succeeded(refund), true);
+        store.evidenceArrived(failure.jobId(), new Failed(refund, "returned"), true);
         ExpectedVersion looked = verified(failure, new VerifyDecision.Refuted());
 
         assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
@@ -149,9 +149,9 @@ class ReviewsTest {
     }
 
     @Test
-    void file_of_a_refund_has_its_claims_its_evidence_its_changes_and_what_people_decided() {
+    void details_of_a_refund_have_its_claims_evidence_transitions_and_resolutions() {
         Fence fence = store.sending();
-        store.told(fence.jobId(), StoreFixture.succeeded(fence), false);
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
         ExpectedVersion review = store.toReview(fence);
         store.resolutions.applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
         RefundDetails file = refunds.details(store.rows.key(review.jobId()));
@@ -174,23 +174,23 @@ class ReviewsTest {
     }
 
     @Test
-    void evidence_that_nobody_weighed_shows_as_unread() {
+    void unevaluated_evidence_shows_as_unread() {
         Fence fence = store.sending();
-        store.told(fence.jobId(), StoreFixture.succeeded(fence), false);
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
         assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
                 .singleElement()
                 .satisfies(heard -> assertThat(heard.unread()).isTrue());
     }
 
     @Test
-    void refund_is_seen_as_it_stands() {
+    void snapshot_has_the_refunds_current_version() {
         ExpectedVersion review = store.inReview();
         assertThat(reviews.snapshot(store.rows.key(review.jobId())).seen())
                 .isEqualTo(new ExpectedVersion(review.jobId(), RefundState.MANUAL_REVIEW, review.attempt()));
     }
 
     @Test
-    void what_was_told_of_nobodys_refund_is_an_orphan() {
+    void evidence_about_an_unknown_refund_is_an_orphan() {
         String words = "x".repeat(Reviews.LONGEST_PAYLOAD + 1);
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A person's send_again after refusals, at a provider that judges a refused request anew. */
+/** An operator's send_again after declines, at a provider that evaluates a declined request again. */
 @Tag("service")
 class SendAgainTest {
     private static final ProviderContract CONTRACT = StripeContract.USUAL;
@@ -67,7 +67,7 @@ class SendAgainTest {
 
         Fence lookUp = store.claimed(review.jobId());
         store.begin(lookUp, NextAction.RECONCILE);
-        store.heard(lookUp, new ProviderOutcome.NotFound("list"));
+        store.endedWithoutReply(lookUp, new ProviderOutcome.NotFound("list"));
         store.write(lookUp, new Decision.Review(ReviewReason.INSUFFICIENT_BALANCE, Decision.Why.because("refused")));
         sendAgain(StoreFixture.seen(lookUp, RefundState.MANUAL_REVIEW), CONTRACT);
         assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("send");
