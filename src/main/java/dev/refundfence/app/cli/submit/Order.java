@@ -56,7 +56,7 @@ sealed interface Order {
                     null);
         }
 
-        private record Body(
+        private record RefundBody(
                 String paymentId,
                 long amountMinor,
                 String currency,
@@ -99,7 +99,7 @@ sealed interface Order {
                     "POST",
                     "/v1/refunds",
                     operationKey,
-                    Json.write(new Body(paymentId, amountMinor, currency, reason, priority, metadata)));
+                    Json.write(new RefundBody(paymentId, amountMinor, currency, reason, priority, metadata)));
         }
     }
 
@@ -123,7 +123,7 @@ sealed interface Order {
                     row.text("currency"));
         }
 
-        private record Body(
+        private record PaymentBody(
                 String provider,
                 @Nullable String providerAccount,
                 String providerPaymentId,
@@ -161,7 +161,7 @@ sealed interface Order {
                     "PUT",
                     "/v1/payments/" + Call.part(paymentId),
                     null,
-                    Json.write(new Body(provider, providerAccount, providerPaymentId, capturedMinor, currency)));
+                    Json.write(new PaymentBody(provider, providerAccount, providerPaymentId, capturedMinor, currency)));
         }
     }
 }
