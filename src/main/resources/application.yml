@@ -1,5 +1,5 @@
 # Defaults of the application. Every key can be set from outside, as everywhere in Spring: REFUNDS_LEASE=20s, SERVER_PORT=8180, …
-# What each key is stands in docs/configuration.md.
+# The keys are described in docs/configuration.md.
 spring:
   application:
     name: refund-fence
@@ -39,16 +39,16 @@ spring:
 server:
   port: 8080
   shutdown: graceful
-  # Left out, Boot believes X-Forwarded-* of every private address as soon as it finds itself on Kubernetes.
+  # By default on Kubernetes, Boot trusts X-Forwarded-* from every private address.
   forward-headers-strategy: none
-  # A body is in memory before its sender is known: so many of the longest fit half of a heap of 512 MiB.
+  # A body is read before its sender is authenticated. This many of maximum size fit into half of a 512 MiB heap.
   tomcat.max-connections: 1000
   error.include-message: never
 
 springdoc:
-  # The operators' calls are documented in docs/reviews.md.
+  # The operator API is documented in docs/reviews.md.
   paths-to-match: /v1/**
-  # The errors are described call by call.
+  # Each operation lists its own errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
@@ -70,7 +70,7 @@ management:
       show-components: always
       show-details: always
       group:
-        # Refunds are accepted into the database; Temporal may be away for a while and shows as down without taking readiness with it.
+        # Accepting refunds needs only the database, so a Temporal outage does not affect readiness.
         readiness:
           include: readinessState,database
   health:
@@ -83,7 +83,7 @@ logging:
       console: logstash
   level:
     root: warn
-    # After a refused start it only reports, with a page of stack trace, that closing what never stood failed as well.
+    # After a refused start it only logs a stack trace about the failed shutdown.
     org.springframework.boot.SpringApplication: error
     # It repeats why a start failed.
     org.springframework.boot.web.server.servlet.context: error

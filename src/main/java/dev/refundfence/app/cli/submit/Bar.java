@@ -8,28 +8,28 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import me.tongfei.progressbar.ProgressState;
 import picocli.CommandLine.Help.Ansi;
 
-/** A progress bar on a terminal; elsewhere a plain line now and then, and none for what takes no second. Thread-safe. */
+/** A progress bar. Without a terminal it prints a line every few seconds, and nothing in the first second. Thread-safe. */
 public final class Bar implements AutoCloseable {
 
     private static final int ON_A_TERMINAL_MILLIS = 200;
     private static final int ELSEWHERE_MILLIS = 5_000;
 
     private final ProgressBar bar;
-    private String told = "";
+    private String lastLine = "";
 
-    /** {@code all}: how many steps there are. */
+    /** {@code all}: the total number of steps. */
     public Bar(String task, long all) {
         ProgressBarBuilder builder = new ProgressBarBuilder()
                 .setTaskName(task)
                 .setInitialMax(all)
-                // A wait is to be seen too.
+                // Keeps updating during a wait.
                 .continuousUpdate();
         bar = Ansi.AUTO.enabled()
                 ? builder.setStyle(ProgressBarStyle.ASCII)
                         .setUpdateIntervalMillis(ON_A_TERMINAL_MILLIS)
                         .build()
                 : builder.setRenderer((progress, width) -> line(progress))
-                        .setConsumer(new DelegatingProgressBarConsumer(this::tell))
+                        .setConsumer(new DelegatingProgressBarConsumer(this::print))
                         .setUpdateIntervalMillis(ELSEWHERE_MILLIS)
                         .build();
     }
@@ -50,26 +50,26 @@ public final class Bar implements AutoCloseable {
     }
 
     /** The library renders the last state twice. */
-    private synchronized void tell(String line) {
-        if (!line.equals(told)) {
+    private synchronized void print(String line) {
+        if (!line.equals(lastLine)) {
             System.out.println(line);
-            told = line;
+            lastLine = line;
         }
     }
 
-    /** One step further. */
+    /** Advances by one step. */
     public void step() {
         bar.step();
     }
 
-    /** So many steps are done. */
+    /** Sets the number of completed steps. */
     public void reach(long done) {
         bar.stepTo(done);
     }
 
-    /** A few words beside the bar, until there are others; empty for none. */
-    public void say(String words) {
-        bar.setExtraMessage(words);
+    /** Sets the message next to the bar; empty for none. */
+    public void say(String message) {
+        bar.setExtraMessage(message);
     }
 
     @Override
