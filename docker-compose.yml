@@ -1,6 +1,6 @@
-# The stack in containers. `./refunds up` uses its database and Temporal where a Docker engine answers; the whole of it:
+# The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
 #   ./refunds build && src/main/docker/make-secrets && docker compose --profile all up --wait
-# With `--profile all --profile watch` also Prometheus and Grafana, which show and watch its numbers (docs/metrics.md).
+# With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/metrics.md).
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
 
@@ -12,7 +12,7 @@ services:
       - --collation-server=utf8mb4_bin
       - --default-time-zone=+00:00
       - --max-connections=500
-      # A confirmed COMMIT survives: the fence rests on it.
+      # The fence depends on durable commits.
       - --sync-binlog=1
       - --innodb-flush-log-at-trx-commit=1
     environment:
@@ -82,9 +82,10 @@ services:
       LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL: http://application:8080/webhooks/ledger
       LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
       SERVER_PORT: "8090"
-      # In its container it must be reached from outside; what leaves the machine is decided by the ports below.
+      # Reachable from outside its container; the port mappings below restrict it to this machine.
       SERVER_ADDRESS: 0.0.0.0
       MANAGEMENT_SERVER_PORT: "8091"
+      # For Swagger UI. The production jar has no fault injection.
       SPRING_PROFILES_ACTIVE: dev
     ports:
       - "127.0.0.1:${STACK_LEDGER_PORT:-8090}:8090"
@@ -103,7 +104,7 @@ services:
       database:
         condition: service_healthy
 
-  # Apart, so that the application never holds the password that may change tables.
+  # A separate service, so that the application never holds the password that may change tables.
   migrate:
     profiles: [all]
     build: &refunds-build
@@ -125,7 +126,7 @@ services:
     profiles: [all]
     build: *refunds-build
     command: [serve]
-    # It ends what it has claimed and called, within 20 seconds; Docker would kill it after 10.
+    # It finishes its calls in flight within 20 seconds; Docker would kill it after 10.
     stop_grace_period: 30s
     environment:
       REFUNDS_DB_URL: *refunds-url
@@ -136,9 +137,9 @@ services:
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
       REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run src/main/docker/make-secrets}
       REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run src/main/docker/make-secrets}
-      # To ask for refunds from outside: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value from .env.
+      # To request refunds: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value from .env.
       REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:?run src/main/docker/make-secrets}
-      # For the desk's commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
+      # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
       REFUNDS_OPERATORS_0_NAME: operator
       REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run src/main/docker/make-secrets}"
       REFUNDS_OPERATORS_0_ROLES_0: reviewer
@@ -186,7 +187,7 @@ services:
     profiles: [watch]
     image: grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f
     environment:
-      # Whoever reaches this machine's own addresses may look; to change something needs the password.
+      # Viewing needs no login; changes need the password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_SECURITY_ADMIN_PASSWORD: ${STACK_GRAFANA_PASSWORD:?run src/main/docker/make-secrets}
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/refunds.json

@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Boot's parent and not its import: only a parent lets a child change one of the versions that it manages. -->
+  <!-- Spring Boot as the parent, not as an imported BOM: only then can a property override a managed version. -->
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
@@ -70,7 +70,7 @@
     <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode</errorprone>
     <errorprone.tests>-Xep:CheckReturnValue:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DeadException:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:EmptyCatch:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR</errorprone.tests>
     <argLine/>
-    <!-- Temporal's shaded Netty loads a native library; the JDK warns of that unless it is allowed by name. -->
+    <!-- Temporal's shaded Netty loads a native library; the JDK warns unless that is enabled. -->
     <tests.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</tests.jvm>
     <!-- Runs of many minutes: see docs/testing.md. -->
     <excludedGroups>long</excludedGroups>
@@ -146,7 +146,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Tests that run the packaged application as a process of its own; so they come after packaging. -->
+          <!-- The *IT tests run the packaged jars, so they come after packaging. -->
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
             <argLine>@{argLine} ${tests.jvm}</argLine>
@@ -166,7 +166,7 @@
 
   <profiles>
     <profile>
-      <!-- -Dquick, the build of somebody who only runs the product. Unbound and not skipped: a skipped plugin is still downloaded. -->
+      <!-- -Dquick: main code only. The plugins are unbound, because a skipped plugin is still downloaded. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
       <build>
@@ -205,12 +205,12 @@
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
-              <!-- Main code gets every check. Tests get those that find a test which cannot fail. -->
+              <!-- Main code gets every check. Tests get only the checks that detect a test that cannot fail. -->
               <compilerArgument>${errorprone} -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compilerArgument>
               <testCompilerArgument>${errorprone} -XepDisableAllChecks ${errorprone.tests}</testCompilerArgument>
               <compilerArgs>
-                <!-- Left out of "all": processing (says only that JUnit's annotations have no processor), classfile (speaks of
-                     annotations missing from other people's jars) and path (of a jar that another's manifest names in vain). -->
+                <!-- Left out of "all": processing (JUnit's annotations have no processor), classfile (reports
+                     annotations missing from third-party jars) and path (third-party manifests name missing jars). -->
                 <arg>-Xlint:all,-processing,-classfile,-path</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
@@ -274,14 +274,14 @@
                 <configuration>
                   <failOnWarning>true</failOnWarning>
                   <ignoreNonCompile>true</ignoreNonCompile>
-                  <!-- Bundles: they are named in a pom to bring others, so bytecode never shows their use. -->
+                  <!-- Starters and bundles only bring other libraries, so bytecode never shows their use. -->
                   <ignoredDependencies>
                     <dependency>org.springframework.boot:*</dependency>
                     <dependency>org.springframework:*</dependency>
                     <dependency>org.junit.jupiter:*</dependency>
                     <dependency>org.testcontainers:*</dependency>
                     <dependency>io.temporal:*</dependency>
-                    <!-- What Temporal's own API is written in; its version is Temporal's business. -->
+                    <!-- Part of Temporal's API, in the versions that Temporal chooses. -->
                     <dependency>io.grpc:*</dependency>
                     <dependency>com.google.protobuf:*</dependency>
                   </ignoredDependencies>

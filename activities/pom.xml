@@ -8,10 +8,9 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>activities</artifactId>
-  <description>The hands: fenced job store, observation log, provider adapters, activity implementations.</description>
+  <description>Fenced job store, observation log, provider adapters, activity implementations.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- The vocabulary and the contract that these activities implement. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
@@ -19,26 +18,23 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <!-- Transactions and their exceptions. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
-    <!-- Verifies the ledger's webhooks: the convention's own library. It needs no other. -->
+    <!-- Verifies the ledger's webhooks (Standard Webhooks). -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
-    <!-- Makes the requests to Stripe and verifies its webhooks: its own library, pinned to one version of its API. -->
+    <!-- Builds requests to Stripe and verifies its webhooks. Its version pins Stripe's API version. -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
     <!-- Statements that read as SQL and are checked by the compiler. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
-    <!-- jOOQ's own types carry its annotations; without them the compiler warns, and here a warning fails. -->
+    <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
     <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><scope>provided</scope></dependency>
-    <!-- The driver; also for MariaDB, so that one driver's behaviour is the measured one. Named by no class of ours. -->
+    <!-- Also used for MariaDB, so that only one driver's behaviour must be tested. -->
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
-    <!-- The connection pool. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <!-- Makes and checks the schema. -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>runtime</scope></dependency>
     <!-- Reads and writes JSON: the ledger's bodies, outgoing events. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- Logs; the application chooses how. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Runs an activity as Temporal's worker does: its context, its heartbeat, its failures. -->
@@ -65,7 +61,7 @@
                     <property><key>sort</key><value>flyway</value></property>
                     <property><key>defaultNameCase</key><value>lower</value></property>
                   </properties>
-                  <!-- The schema's name is the address's business, never the code's. -->
+                  <!-- The schema name comes from the JDBC URL. -->
                   <outputSchemaToDefault>true</outputSchemaToDefault>
                   <forcedTypes>
                     <!-- Points in time, never wall-clock times: jOOQ's own LocalDateTime passes through the JVM's time zone. -->

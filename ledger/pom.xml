@@ -11,9 +11,8 @@
   <description>The receiving side of a money movement: a service of its own.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <!-- Who calls, by signed requests, and how calls are read and documented. -->
+    <!-- Authenticates and parses signed requests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
     <!-- Transactions, their exceptions, and the table of used nonces. -->
@@ -22,20 +21,19 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- The servlet types. -->
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
-    <!-- The OpenAPI document; the page that shows it is served in the profile dev only. -->
+    <!-- The OpenAPI document. Swagger UI is served in the profile dev only. -->
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId><scope>runtime</scope></dependency>
-    <!-- What the document is made of. -->
+    <!-- The OpenAPI model. -->
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
-    <!-- JSON: request bodies read strictly, answers written and stored. -->
+    <!-- JSON: request bodies read strictly, responses written and stored. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <!-- Health on a port of its own. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
-    <!-- The connection pool. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
     <!-- SQL that the compiler checks; the generated schema extends its types. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
-    <!-- jOOQ's own types carry its annotations; without them the compiler warns, and here a warning fails. -->
+    <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
     <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><scope>provided</scope></dependency>
     <!-- The schema's migrations, run at start-up. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
@@ -43,9 +41,7 @@
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>runtime</scope></dependency>
     <!-- The driver, for MySQL and MariaDB alike. -->
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
-    <!-- Logs; Boot chooses how. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->

@@ -11,11 +11,9 @@
   <description>Signed HTTP requests (RFC 9421, RFC 9530), one fixed profile for ledger, adapter, intake and command line.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Reads and writes structured fields (RFC 9651), which both headers of a signature are made of. -->
     <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId></dependency>
-    <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -11,11 +11,10 @@
   <description>Explicit MySQL transactions and the table of used nonces, shared by the ledger and the application.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- The work of a transaction writes its statements with jOOQ. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
-    <!-- jOOQ's own types carry its annotations; without them the compiler warns, and here a warning fails. -->
+    <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
     <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><scope>provided</scope></dependency>
     <!-- Logs retries; the application chooses how. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

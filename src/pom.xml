@@ -11,12 +11,11 @@
   <description>The application: wiring, sweep, health, command line.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <!-- The contract, the workflow, and the hands. -->
+    <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
-    <!-- Takes signed calls and sends webhooks as the ledger does. -->
+    <!-- Verifies signed requests and sends webhooks. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId></dependency>
     <!-- Transactions, their exceptions, and the table of used nonces. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
@@ -28,23 +27,23 @@
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-validation</artifactId></dependency>
-    <!-- The numbers, and the page where Prometheus reads them. -->
+    <!-- Metrics and their Prometheus endpoint. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><scope>runtime</scope></dependency>
-    <!-- How often a client may call. -->
+    <!-- Limits each caller's request rate. -->
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>
     <!-- Bounded memory for the counts of failed logins. -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
-    <!-- The OpenAPI document, and what it is made of; the page that shows it is served in the profile dev only. -->
+    <!-- The OpenAPI document. Swagger UI is served in the profile dev only. -->
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-common</artifactId></dependency>
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
-    <!-- Knows operators by their names and passwords. -->
+    <!-- Authenticates operators. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-security</artifactId></dependency>
-    <!-- Workers and the client of the workflow engine, configured as its users expect. -->
+    <!-- Temporal's workers and client, with the standard Spring configuration. -->
     <dependency>
       <groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId>
       <!-- The starter brings Temporal's test server, which production must not have. -->
@@ -55,33 +54,30 @@
     <!-- The command line and its progress bars. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
-    <!-- Reads the shop's files. -->
+    <!-- Reads CSV input files. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-config</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-core</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-crypto</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-web</artifactId></dependency>
-    <!-- The desk's JSON: bodies read strictly. -->
+    <!-- Strict parsing of request bodies. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <!-- The pool, which the wiring closes. -->
+    <!-- The connection pool. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
-    <!-- JSON annotations. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
-    <!-- Logs; Boot chooses how. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Starts databases, Temporal servers and child processes. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- Reads the tables that a test looks at. -->
+    <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
-    <!-- The example of an order service, run against the whole house. -->
+    <!-- The example of an order service, tested against the running application. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>order-service</artifactId><scope>test</scope></dependency>
-    <!-- The allowed direction of packages, as tests. -->
+    <!-- Tests the dependencies between packages. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <!-- Only so that Maven builds the ledger and its faults first: the tests run them as a process of its own. -->
     <dependency>

@@ -11,16 +11,14 @@
   <description>What an order service depends on: vocabulary, rules, contract, deterministic workflow code.</description>
 
   <dependencies>
-    <!-- Says where null is allowed; NullAway reads it. -->
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- The workflow engine's client and workflow interfaces. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
     <!-- Jackson is what temporal-sdk itself writes payloads with; named here because RefundDataConverter adjusts its mapper. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
-    <!-- What a call to the server failed with: RefundClient tells a closing run from a fault by it. Comes with temporal-sdk. -->
+    <!-- gRPC status codes, by which RefundClient distinguishes a closing run from a failure. Comes with temporal-sdk. -->
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId></dependency>
-    <!-- Tests: the runner and readable assertions. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Runs the workflow in memory, with time that skips, and replays recorded histories. -->

@@ -12,7 +12,7 @@
   <description>An example: how a shop asks for refunds. Run by the tests of the application, and printed in the README.</description>
 
   <dependencies>
-    <!-- RefundClient and what it speaks in. -->
+    <!-- RefundClient and its types. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <!-- Reaches the Temporal server; comes with workflows. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>

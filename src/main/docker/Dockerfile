@@ -1,4 +1,4 @@
-# One image for both services: a jar that `./refunds build` made, run by a user who owns nothing.
+# One image for both services: a production jar from `./refunds build`, run by an unprivileged user.
 FROM eclipse-temurin:25.0.5.1_2-jre-noble@sha256:2ec98aa522c472deadfd2b7c5b39bca680e33ef522a53a72f10789bdf89a6bb5
 ARG JAR
 RUN useradd --system --no-create-home refunds

@@ -1,5 +1,5 @@
-# What a person must look at. Each alert has a section of its name in docs/runbook.md; a test compares them.
-# Every instance shows the same numbers of what is open, as the one database says: hence max and not sum.
+# Alerts for operators. Each alert has a section of its name in docs/runbook.md; a test compares them.
+# Every instance reports the same counts of open refunds from the shared database, hence max and not sum.
 groups:
   - name: refunds
     rules:
@@ -46,7 +46,7 @@ groups:
           summary: "Nothing is sent to {{ $labels.provider }}"
           runbook: docs/runbook.md#refundproviderpaused
 
-      # What is only to be known of stays on the list: there is nothing to resolve. It has alerts of its own.
+      # Informational reviews stay open, because there is nothing to resolve. They have their own alerts.
       - alert: RefundReviewsWaiting
         expr: sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"})) > 0
         for: 1h
@@ -63,7 +63,7 @@ groups:
           runbook: docs/runbook.md#refundsucceededafterfailed
 
       - alert: RefundPaidTwice
-        # Without numbers from an hour ago it fires for known ones too: once too often is better than never.
+        # Without data from an hour ago it also fires for known ones, so that none is missed.
         expr: max(refund_review_open{reason="paid_twice"}) > (max(refund_review_open{reason="paid_twice"} offset 1h) or vector(0))
         labels: {severity: page}
         annotations:
@@ -102,7 +102,7 @@ groups:
           summary: "A provider tells of refunds that are none of ours"
           runbook: docs/runbook.md#refundorphans
 
-      # Some after each crash are the fence at work.
+      # A few after each crash are expected.
       - alert: RefundWorkerStale
         expr: sum by (instance) (increase(refund_stale_attempts_blocked_total[15m])) > 20
         labels: {severity: ticket}

@@ -1,6 +1,6 @@
-# Reads the application's numbers. What each is stands in docs/metrics.md.
+# Scrapes the application's metrics (docs/metrics.md).
 global:
-  # Twice as often as the application asks its database what is open.
+  # Twice as often as the application counts open refunds.
   scrape_interval: 7s
   evaluation_interval: 15s
 

@@ -16,7 +16,7 @@ final class BareLoop implements Baseline.Intake {
             "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
     private static final String BEGIN_CALL =
             "UPDATE refund_jobs SET called_at = NOW(6)" + PlainSteps.BY_KEY + " AND called_at IS NULL";
-    private static final String RECORD_ANSWER = "UPDATE refund_jobs SET receipt = ?" + PlainSteps.BY_KEY;
+    private static final String RECORD_REPLY = "UPDATE refund_jobs SET receipt = ?" + PlainSteps.BY_KEY;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final PlainSteps steps;
@@ -25,7 +25,7 @@ final class BareLoop implements Baseline.Intake {
         this.steps = steps;
     }
 
-    /** Takes up what the last process left open. */
+    /** Resumes the refunds that the previous process left open. */
     static BareLoop start(PlainSteps steps) throws SQLException {
         BareLoop loop = new BareLoop(steps);
         try (Connection connection = steps.pool.getConnection();
@@ -49,7 +49,7 @@ final class BareLoop implements Baseline.Intake {
             try {
                 steps.commit(CLAIM, refund.key());
                 String receipt = steps.commit(BEGIN_CALL, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
-                steps.commit(RECORD_ANSWER, receipt, refund.key());
+                steps.commit(RECORD_REPLY, receipt, refund.key());
                 steps.complete(refund, receipt);
             } catch (SQLException | IOException | InterruptedException e) {
                 throw new IllegalStateException("left open: " + refund.key(), e);

@@ -65,11 +65,12 @@ final class Benchmark {
         return report;
     }
 
-    /** Returns how many refunds each has done: the same number, because the JIT compiler goes by counts. */
+    /** Returns the number of refunds per contender. It is the same for all, because the JIT compiler counts invocations. */
     private int warmUp() throws Exception {
         long began = System.nanoTime();
         int batch = 2 * options.clients;
-        // One refund alone loads the classes. A crowd would do so holding every connection, and be turned away.
+        // A single refund loads the classes first. Many at once would hold every connection meanwhile, and be
+        // rejected.
         for (Load load : loads) {
             load.keepBusy(load.prepare(1), 1, Long.MAX_VALUE);
             load.awaitFinished();

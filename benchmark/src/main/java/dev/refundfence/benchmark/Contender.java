@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The process of one design, with its schema and its Temporal server. */
 final class Contender {
-    /** The product's budget and request limit. No contender is asked for more in a round. */
+    /** The product's rate limit and request limit. No contender gets more refunds a second. */
     static final int MOST_A_SECOND = 1000;
 
     private static final Duration STOP = Duration.ofSeconds(30);
@@ -102,7 +102,7 @@ final class Contender {
     }
 
     /** Returns when the refund is accepted. Its key is also the id of its payment. */
-    void ask(String key) throws IOException, InterruptedException {
+    void request(String key) throws IOException, InterruptedException {
         String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
         servers.http.post(Http.url(port) + "/v1/refunds", key, order);
     }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Processor time since a process began, user and system together, in milliseconds. NaN where the system does not tell. */
+/** CPU time (user and system) since a process started, in milliseconds. NaN if the system does not provide it. */
 final class Cpu {
     private static final int MILLIS_A_TICK = 10;
 

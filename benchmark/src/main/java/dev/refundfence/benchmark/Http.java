@@ -28,7 +28,7 @@ final class Http {
     private final Duration timeout;
 
     interface Route {
-        void answer(HttpExchange exchange) throws Exception;
+        void handle(HttpExchange exchange) throws Exception;
     }
 
     Http(String secret, Duration timeout) {
@@ -36,7 +36,7 @@ final class Http {
         this.timeout = timeout;
     }
 
-    /** One signed POST, never repeated. Any answer but 201 is an exception. */
+    /** Sends one signed POST without retries. Throws unless the status is 201. */
     String post(String url, String key, String json) throws IOException, InterruptedException {
         URI address = URI.create(url);
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
@@ -63,7 +63,7 @@ final class Http {
 
     /** Serves until this JVM ends. */
     static void serve(int port, Route route) throws IOException {
-        // Without this each answer waits 40 ms for an acknowledgement.
+        // Without this each response waits 40 ms for a TCP acknowledgement.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         // Only clients close idle connections, so that no request meets one that is just being closed.
         System.setProperty("sun.net.httpserver.idleInterval", "3600");
@@ -72,9 +72,9 @@ final class Http {
         server.setExecutor(Executors.newCachedThreadPool());
         server.createContext("/", exchange -> {
             try {
-                route.answer(exchange);
+                route.handle(exchange);
             } catch (Exception e) {
-                // The JDK's server would drop it without a word.
+                // The JDK's server would not log it.
                 System.getLogger("http").log(System.Logger.Level.ERROR, "failed: " + exchange.getRequestURI(), e);
                 exchange.close();
             }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** The ways in which one contender is asked for refunds, which are numbered from zero. */
+/** Generates the load for one contender. Its refunds are numbered from zero. */
 final class Load {
     private static final Duration FIVE_A_SECOND = Duration.ofMillis(200);
 
@@ -20,7 +20,7 @@ final class Load {
     private final Database database;
     private final Provider provider;
     private int payments;
-    private int asked;
+    private int requested;
 
     Load(Contender contender, Servers servers) {
         this.contender = contender;
@@ -31,11 +31,11 @@ final class Load {
 
     /** The keys of the next refunds, with a payment for each. */
     List<String> prepare(int count) throws SQLException {
-        while (payments < asked + count) {
+        while (payments < requested + count) {
             database.addPayments(design, keys(payments, 1000));
             payments += 1000;
         }
-        return keys(asked, count);
+        return keys(requested, count);
     }
 
     private List<String> keys(int first, int count) {
@@ -44,20 +44,20 @@ final class Load {
                 .toList();
     }
 
-    /** Keeps one unpaid refund a client until the keys or the time run out, and returns the keys that it used. */
+    /** Keeps one unpaid refund per client until the keys or the time run out. Returns the keys that were used. */
     List<String> keepBusy(List<String> keys, int clients, long seconds) throws Exception {
         long began = System.nanoTime();
         Queue<String> left = new ConcurrentLinkedQueue<>(keys);
         Wait.forAll(clients, client -> () -> {
             String key;
             while (Wait.secondsSince(began) < seconds && (key = left.poll()) != null) {
-                contender.ask(key);
+                contender.request(key);
                 provider.awaitPaid(key);
             }
             return client;
         });
         List<String> used = keys.subList(0, keys.size() - left.size());
-        asked += used.size();
+        requested += used.size();
         return used;
     }
 
@@ -69,20 +69,20 @@ final class Load {
             String key = keys.get(number);
             long planned = began + (number + 1) * FIVE_A_SECOND.toNanos();
             TimeUnit.NANOSECONDS.sleep(planned - System.nanoTime());
-            contender.ask(key);
+            contender.request(key);
             provider.awaitPaid(key);
             Wait.until(key + " has succeeded", 2, () -> database.hasSucceeded(design, key));
             return Wait.secondsSince(planned) * 1000;
         });
         millis.forEach(latencies::add);
-        asked += count;
+        requested += count;
         awaitFinished();
     }
 
-    /** Kills the contender while so many calls are paid and not answered. */
+    /** Kills the contender while this many calls are paid but have no reply. */
     void killDuring(int calls) throws Exception {
         List<String> keys = prepare(calls);
-        provider.withholdAnswers(keys);
+        provider.withholdReplies(keys);
         long began = System.nanoTime();
         keepBusy(keys, calls, Long.MAX_VALUE);
         contender.kill();
@@ -91,16 +91,16 @@ final class Load {
         }
     }
 
-    /** What came of the calls of {@link #killDuring}, once the contender runs again. */
+    /** Waits for the restarted contender to finish the refunds of {@link #killDuring}, and counts duplicates. */
     Map<Figure, Double> awaitRecovery(int calls) throws Exception {
         contender.awaitReady();
         awaitFinished();
-        double duplicates = provider.duplicates(keys(asked - calls, calls));
+        double duplicates = provider.duplicates(keys(requested - calls, calls));
         return Map.of(
                 Figure.IN_FLIGHT,
                 (double) calls,
                 Figure.RECOVERED,
-                (double) (database.succeeded(design) - (asked - calls)),
+                (double) (database.succeeded(design) - (requested - calls)),
                 Figure.PAID_AGAIN,
                 duplicates,
                 Figure.DUPLICATES,
@@ -109,18 +109,18 @@ final class Load {
 
     /** Until every refund so far has succeeded, and Temporal has caught up. */
     void awaitFinished() throws Exception {
-        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeeded(design) == asked);
+        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeeded(design) == requested);
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,
                 () -> contender
                         .temporal
-                        .map(server -> server.listsAsCompleted(asked))
+                        .map(server -> server.listsAsCompleted(requested))
                         .orElse(true));
     }
 
     void requireNoDuplicates() {
-        if (provider.duplicates(keys(0, asked)) > 0) {
+        if (provider.duplicates(keys(0, requested)) > 0) {
             throw new IllegalStateException("a refund was paid twice without a crash, by " + design);
         }
     }

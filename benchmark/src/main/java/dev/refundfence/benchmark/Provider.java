@@ -17,7 +17,7 @@ final class Provider {
     static final String SEND = "/ledger/v1/refunds";
     static final String LOOK_UP = "/ledger/v1/transactions/";
 
-    /** How long every contender waits for an answer: the most that the product's default lease allows. */
+    /** Every contender's read time-out: the longest that the product's default lease allows. */
     static final Duration TIMEOUT = Duration.ofSeconds(9);
 
     private static final Duration DELAY = Duration.ofMillis(20);
@@ -27,7 +27,7 @@ final class Provider {
     private final Map<String, CountDownLatch> paid = new ConcurrentHashMap<>();
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
-    void answer(HttpExchange exchange) throws IOException, InterruptedException {
+    void handle(HttpExchange exchange) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
         if (path.equals(SEND)) {
             pay(exchange);
@@ -57,8 +57,8 @@ final class Provider {
         latch(payment).countDown();
     }
 
-    /** The first call for each of these payments is paid, and then stays open without an answer. */
-    void withholdAnswers(List<String> payments) {
+    /** The first call for each of these payments is paid, but gets no reply. */
+    void withholdReplies(List<String> payments) {
         unanswered.addAll(payments);
     }
 

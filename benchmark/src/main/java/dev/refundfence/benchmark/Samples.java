@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Measurements of one thing. Without any, each answer is NaN. */
+/** Measurements of one figure. Without any, every statistic is NaN. */
 final class Samples {
     private final List<Double> sorted = new ArrayList<>();
 

@@ -29,6 +29,6 @@ final class Servers {
         mysql = DatabaseServer.find(progress, DatabasePlace.kept(folder));
         mysqlProcess = Cpu.serverAt(mysql.where());
         database = new Database(mysql.connectAsAdministrator());
-        Http.serve(providerPort, provider::answer);
+        Http.serve(providerPort, provider::handle);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One contender's own Temporal server, so that nobody is charged for another's timers or tables. */
+/** One contender's own Temporal server, so that its measurements exclude the other contenders' timers and tables. */
 final class Temporal {
     private static final int HISTORIES = 10;
 

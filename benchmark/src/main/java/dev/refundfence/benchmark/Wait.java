@@ -22,13 +22,13 @@ final class Wait {
         long began = System.nanoTime();
         while (!condition.call()) {
             if (secondsSince(began) > LIMIT.toSeconds()) {
-                throw new TimeoutException("waited in vain until " + what + "; see " + Servers.LOGS);
+                throw new TimeoutException("timed out waiting until " + what + "; see " + Servers.LOGS);
             }
             Thread.sleep(everyMillis);
         }
     }
 
-    /** Runs so many tasks at once, and throws if one of them did. */
+    /** Runs {@code count} tasks concurrently, and throws if one of them failed. */
     static <T> List<T> forAll(int count, IntFunction<Callable<T>> task) throws Exception {
         List<T> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.util.FileSystemUtils;
 
-/** The demonstration with everything it needs: the stack, the shop's files, and the ledger as the provider that does wrong. */
+/** Runs the demo on a temporary stack, with the example files and the ledger as the faulty provider. */
 public final class Demo {
 
     private static final String LEDGER_CLIENT = "refunds";
@@ -30,24 +30,24 @@ public final class Demo {
      * @param keep whether the stack stays up afterwards, until Ctrl-C
      * @param kill whether the application is killed and started again half way
      */
-    public record Wish(Path home, int refunds, boolean keep, boolean kill) {}
+    public record Options(Path home, int refunds, boolean keep, boolean kill) {}
 
-    private final Wish wish;
+    private final Options options;
     private final PrintStream out;
 
-    private Demo(Wish wish, PrintStream out) {
-        this.wish = wish;
+    private Demo(Options options, PrintStream out) {
+        this.options = options;
         this.out = out;
     }
 
     /** Runs it; returns whether the records agree and nothing is left open. */
-    public static boolean run(Wish wish, PrintStream out) throws SQLException {
-        return new Demo(wish, out).run();
+    public static boolean run(Options options, PrintStream out) throws SQLException {
+        return new Demo(options, out).run();
     }
 
     private boolean run() throws SQLException {
         long started = System.nanoTime();
-        Path folder = wish.home().resolve(".cache/demo/" + System.currentTimeMillis());
+        Path folder = options.home().resolve(".cache/demo/" + System.currentTimeMillis());
         boolean clean;
         try (Stack stack = Stack.start(Progress.to(out), plan(folder), DatabaseStart::migrate)) {
             clean = demonstrate(stack);
@@ -55,7 +55,7 @@ public final class Demo {
                     Locale.ROOT,
                     "took %d s%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
-            if (wish.keep()) {
+            if (options.keep()) {
                 keep(stack);
             }
         }
@@ -63,7 +63,7 @@ public final class Demo {
         return clean;
     }
 
-    /** A run that went wrong leaves its database and its logs to be looked at; half a gigabyte of one that went well helps nobody. */
+    /** Keeps the database and the logs (half a gigabyte) only after a failed run. */
     private void tidyUp(Path folder, boolean clean) {
         try {
             if (clean) {
@@ -77,8 +77,7 @@ public final class Demo {
     }
 
     static StackPlan plan(Path folder) {
-        // A lease and a sweep that fit a demonstration: after the kill, the refunds in flight are taken over in
-        // seconds.
+        // A short lease and sweep interval, so that refunds in flight are taken over within seconds of the kill.
         return StackPlan.passing(folder)
                 .with("REFUNDS_LEASE", "15s")
                 .with("REFUNDS_SWEEP_EVERY", "2s")
@@ -88,15 +87,15 @@ public final class Demo {
     private boolean demonstrate(Stack stack) throws SQLException {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
-                                wish.home().resolve("examples/refunds.csv"),
+                                options.home().resolve("examples/refunds.csv"),
                                 stack.client().scope())
                         .stream()
-                        .limit(wish.refunds())
+                        .limit(options.refunds())
                         .toList();
         LedgerShop ledger =
                 new LedgerShop(stack.ledgerUrl(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
-        return new Demonstration(stack, ledger, wish.kill(), out)
-                .run(orders, ShopFiles.payments(wish.home().resolve("examples/payments.csv")));
+        return new Demonstration(stack, ledger, options.kill(), out)
+                .run(orders, ShopFiles.payments(options.home().resolve("examples/payments.csv")));
     }
 
     private void keep(Stack stack) {

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows the whole: a shop's refunds through a ledger that loses replies, a killed application, and three records that agree. */
+/** The command {@code demo}. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
@@ -36,11 +36,14 @@ final class DemoCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--refunds must be at least 1, but is " + refunds);
         }
         refuseOthers(System.getenv());
-        Demo.Wish wish = new Demo.Wish(LocalStack.home(), refunds, keep, !noKill);
-        return Demo.run(wish, System.out) ? ExitStatus.DONE : ExitStatus.WRONG;
+        Demo.Options options = new Demo.Options(LocalStack.home(), refunds, keep, !noKill);
+        return Demo.run(options, System.out) ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
-    /** The demonstration takes the database and the Temporal that it is given. In the shell of a real application these hold real refunds. */
+    /**
+     * The demo uses a database and a Temporal server that the environment names. In a real application's shell these hold real
+     * refunds.
+     */
     static void refuseOthers(Map<String, String> environment) {
         if (environment.containsKey("REFUNDS_DB_USER")) {
             throw new IllegalArgumentException("REFUNDS_DB_USER is set, so this shell belongs to an application:"

@@ -1,8 +1,11 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.app.SignedRequests;
 import dev.refundfence.app.cli.submit.Bar;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.PrintStream;
 import java.sql.SQLException;
@@ -15,23 +18,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
 
 /**
- * Refunds a shop's orders through a provider that does wrong whatever a provider can do wrong, kills the application on the way, and ends
- * with three independent records side by side.
+ * Refunds a shop's orders through a faulty provider, kills the application half way, and compares three independent records.
  *
  * @param kill whether the application is killed and started again half way
  */
 record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintStream out) {
 
-    private static final Duration LONGEST_END = Duration.ofMinutes(5);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
     private static final Duration STUCK = Duration.ofMinutes(1);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /**
      * Runs it; returns whether the records agree and nothing is left open.
      *
-     * @param paid what the shop ever took; of these only the payments of {@code orders} are taken here
+     * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
     boolean run(List<RefundOrder> orders, List<PaidOrder> paid) throws SQLException {
         Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
@@ -40,23 +45,23 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 .toList();
         out.printf(Locale.ROOT, "the shop takes %d payments%n", payments.size());
         CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::take));
-        PaymentsBook.register(stack, payments);
+        register(payments);
         taken.join();
         out.printf(
                 Locale.ROOT,
                 "the shop asks for %d refunds%s%n",
                 orders.size(),
                 kill ? "; half way the application is killed and started again" : "");
-        List<Trouble> programme = Trouble.programme(orders, payments);
-        provider.misbehave(programme);
+        List<Scenario> scenarios = Scenario.all(orders, payments);
+        provider.inject(scenarios);
 
         Submission.Result submitted = submit(orders);
         try (OurBooks books = new OurBooks(stack.applicationSchema())) {
-            long bounces = programme.stream().filter(Trouble::isBounce).count();
-            awaitEnd(books, new Expected(submitted.accepted(), bounces), Reviewer.of(stack));
-            List<Long> misdeeds = provider.misdeeds();
-            // What is hidden must be seen again before it is counted.
-            provider.misbehave(List.of());
+            long returns = scenarios.stream().filter(Scenario::isReturn).count();
+            awaitEnd(books, new Expected(submitted.accepted(), returns), Reviewer.of(stack));
+            List<Long> injectionCounts = provider.injectionCounts();
+            // Clearing the faults makes hidden refunds visible, so that they are counted.
+            provider.inject(List.of());
             Map<String, String> currencies =
                     payments.stream().collect(Collectors.toMap(PaidOrder::paymentId, PaidOrder::currency));
             Report report = new Report(
@@ -67,10 +72,35 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                     books.bookedByPayment(),
                     books.states());
             submitted.printRefused(out);
-            printFaults(programme, misdeeds.iterator(), books);
+            printFaults(scenarios, injectionCounts.iterator(), books);
             report.print(out);
             return report.isClean();
         }
+    }
+
+    /** Registers the payments with the application, as the shop's checkout would. */
+    private void register(List<PaidOrder> orders) {
+        Signer shop = new Signer(
+                stack.client().scope(), SigningSecret.of(stack.client().secret()));
+        RestClient application = RestClient.builder()
+                .baseUrl(stack.applicationUrl())
+                .requestInterceptor(new SignedRequests(shop))
+                .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)
+                .build();
+        orders.forEach(order -> application
+                .put()
+                .uri("/v1/payments/{payment}", order.paymentId())
+                .body(body(order))
+                .retrieve()
+                .toBodilessEntity());
+    }
+
+    private static Map<String, Object> body(PaidOrder order) {
+        return Map.of(
+                "provider", order.provider(),
+                "provider_payment_id", order.providerPaymentId(),
+                "captured_minor", order.capturedMinor(),
+                "currency", order.currency());
     }
 
     private Submission.Result submit(List<RefundOrder> orders) {
@@ -88,46 +118,48 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         stack.startApplication();
     }
 
-    /** How it must end: these refunds closed, and of that many we know that the money came back. */
+    /** The end state: all these refunds are closed, and this many are known to be returned. */
     private record Expected(List<RefundOrder> accepted, long returned) {}
 
     private void awaitEnd(OurBooks books, Expected expected, Reviewer reviewer) throws SQLException {
-        long deadline = System.nanoTime() + LONGEST_END.toNanos();
+        long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STUCK.toNanos();
         try (Bar bar = new Bar("closing", expected.accepted().size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = books.states();
                 bar.reach(expected.accepted().size() - Report.undecided(states));
-                // Whose answer was lost, and whose money was back before we looked it up, was never booked: it failed.
-                if (Report.undecided(states) == 0 && books.fruitless() >= expected.returned()) {
+                // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
+                // failed.
+                if (Report.undecided(states) == 0 && books.failedOrReturned() >= expected.returned()) {
                     return;
                 }
-                reviewer.looksAgain();
+                reviewer.lookUpAgain();
                 // On a busy machine that server can refuse a run's tasks for ever ("invalid history builder state").
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
-                    expected.accepted().forEach(reviewer::unwedges);
+                    expected.accepted().forEach(reviewer::unwedge);
                     stuckAt = System.nanoTime() + STUCK.toNanos();
                 }
-                LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }
 
-    private void printFaults(List<Trouble> programme, Iterator<Long> misdeeds, OurBooks books) throws SQLException {
+    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurBooks books)
+            throws SQLException {
         out.printf("%nwhat went wrong, and what became of it%n");
-        for (Trouble trouble : programme) {
-            long times = trouble.faults().stream()
-                    .mapToLong(fault -> misdeeds.next())
+        for (Scenario scenario : scenarios) {
+            long times = scenario.faults().stream()
+                    .mapToLong(fault -> injectionCounts.next())
                     .min()
                     .orElse(0);
-            tell(times, trouble.what(), trouble.then());
+            printRow(times, scenario.what(), scenario.then());
         }
         if (kill) {
-            tell(
+            printRow(
                     1,
                     "kill of the application",
-                    books.unheard() + " calls that it had begun were never heard of, and looked up");
+                    books.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
         Map<String, Long> calls = books.calls();
         out.printf(
@@ -137,7 +169,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 calls.getOrDefault("reconcile", 0L));
     }
 
-    private void tell(long times, String what, String then) {
+    private void printRow(long times, String what, String then) {
         out.printf(Locale.ROOT, "  %4d  %-38s %s%n", times, what, then);
     }
 }

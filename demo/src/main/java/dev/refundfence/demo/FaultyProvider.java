@@ -4,21 +4,21 @@ import dev.refundfence.demo.ShopFiles.PaidOrder;
 import java.util.List;
 import java.util.Map;
 
-/** Who takes the shop's payments in the demonstration, does wrong on request, and says in the end what really moved. */
+/** The demo's provider. It captures payments, injects faults and reports which money really moved. */
 interface FaultyProvider {
 
-    /** Takes an order's money, before anything is refunded. Doing it again changes nothing. */
+    /** Captures an order's payment. Idempotent. */
     void take(PaidOrder order);
 
-    /** From now on it does all of that wrong, and nothing else. */
-    void misbehave(List<Trouble> programme);
+    /** Replaces the active faults. */
+    void inject(List<Scenario> scenarios);
 
-    /** How often it did each fault of the programme, in their order. */
-    List<Long> misdeeds();
+    /** How often each fault was injected, in the order of the scenarios. */
+    List<Long> injectionCounts();
 
-    /** Refunds whose money moved and stayed where it went, by payment. */
+    /** Paid refunds that were not returned, by payment. */
     Map<String, Sum> movedByPayment(List<PaidOrder> orders);
 
-    /** Refunds whose money moved and came back, by payment. */
+    /** Returned refunds, by payment. */
     Map<String, Sum> returnedByPayment(List<PaidOrder> orders);
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The ledger alone, a service of its own, and the check of its books. */
+/** Runs the ledger alone, or verifies its books. */
 @Command(
         name = "ledger",
         mixinStandardHelpOptions = true,

@@ -14,7 +14,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** The shop's own dealings with the ledger: it takes payments there, asks for faults, and in the end asks what really moved. */
+/** The ledger as the demo's provider, used over its HTTP API. */
 final class LedgerShop implements FaultyProvider {
 
     private final RestClient ledger;
@@ -61,20 +61,20 @@ final class LedgerShop implements FaultyProvider {
     }
 
     @Override
-    public void misbehave(List<Trouble> programme) {
+    public void inject(List<Scenario> scenarios) {
         ledger.put()
                 .uri("/ledger/_faults")
                 .body(Map.of(
                         "faults",
-                        programme.stream()
-                                .flatMap(trouble -> trouble.faults().stream())
+                        scenarios.stream()
+                                .flatMap(scenario -> scenario.faults().stream())
                                 .toList()))
                 .retrieve()
                 .toBodilessEntity();
     }
 
     @Override
-    public List<Long> misdeeds() {
+    public List<Long> injectionCounts() {
         Faults faults = ledger.get().uri("/ledger/_faults").retrieve().body(Faults.class);
         return Objects.requireNonNull(faults, "the ledger answered no fault plan").faults().stream()
                 .map(Fault::struck)

@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What our own tables say, read in plain SQL beside the application: the demonstration does not ask the code that it is about. */
+/** Reads the application's tables in plain SQL, so that the result does not depend on the code being demonstrated. */
 final class OurBooks implements AutoCloseable {
 
     private final Connection connection;
@@ -18,7 +18,7 @@ final class OurBooks implements AutoCloseable {
         connection = DriverManager.getConnection(access.url(), access.user(), access.password());
     }
 
-    /** Booked refunds by payment, without those whose money came back. */
+    /** Booked refunds by payment, without returned ones. */
     Map<String, Sum> bookedByPayment() throws SQLException {
         return sums("SELECT payment_id, COUNT(*), SUM(amount_minor) FROM payment_refunds WHERE returned_at IS NULL"
                 + " GROUP BY payment_id");
@@ -29,13 +29,13 @@ final class OurBooks implements AutoCloseable {
         return counts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
     }
 
-    /** Refunds that were claimed and moved no money in the end: they failed, or it came back. */
-    long fruitless() throws SQLException {
+    /** Counts the refunds that were claimed and then failed or were returned. */
+    long failedOrReturned() throws SQLException {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
-    /** Calls that were begun, and whose caller was gone before it could write down what it heard. */
-    long unheard() throws SQLException {
+    /** Counts the calls that were begun, but whose worker died before it recorded a result. */
+    long callsWithoutResult() throws SQLException {
         return count("refund_attempts WHERE called_at IS NOT NULL AND heard IS NULL");
     }
 

@@ -8,14 +8,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The end of the demonstration: what was asked, what moved at the provider, what our books say, payment by payment. Three independent
- * records, compared here and nowhere else.
+ * The demo's result. It compares three independent records by payment: what was requested, what the provider paid, and what we booked.
  *
  * @param payments currency by payment
  * @param asked accepted orders by payment
- * @param moved refunds at the provider by payment, without those whose money came back
- * @param returned refunds at the provider whose money came back, by payment
- * @param booked refunds in our books by payment, without those that came back
+ * @param moved refunds at the provider by payment, without returned ones
+ * @param returned returned refunds at the provider, by payment
+ * @param booked refunds in our books by payment, without returned ones
  * @param states refunds by state
  */
 record Report(
@@ -31,12 +30,12 @@ record Report(
     private static final List<String> OPEN = List.of("ready", "running");
     private static final List<String> UNDECIDED = List.of("ready", "running", REVIEW);
 
-    /** Payments whose three records do not say the same. */
+    /** Counts the payments whose three records differ. */
     long differences() {
         return payments.keySet().stream().filter(payment -> !agree(payment)).count();
     }
 
-    /** Movements at the provider beyond what was asked, however they came about. */
+    /** Counts the refunds at the provider beyond those that were requested. */
     long duplicates() {
         return payments.keySet().stream()
                 .mapToLong(payment -> Math.max(
@@ -54,7 +53,7 @@ record Report(
         return sum(OPEN, states);
     }
 
-    /** Refunds that nobody has ended yet, neither a workflow nor a person. */
+    /** Counts the refunds that are open or in review. */
     static long undecided(Map<String, Long> states) {
         return sum(UNDECIDED, states);
     }

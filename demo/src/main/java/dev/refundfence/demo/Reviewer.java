@@ -9,7 +9,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import org.springframework.web.client.RestClient;
 
-/** The person at the review desk: has every refund looked up again that waits for one. */
+/** Plays the operator: resolves every open review with another look-up. */
 final class Reviewer {
 
     private final RestClient desk;
@@ -30,15 +30,15 @@ final class Reviewer {
 
     private record Reviews(List<Review> items) {}
 
-    void looksAgain() {
+    void lookUpAgain() {
         Reviews open = desk.get().uri("/reviews").retrieve().body(Reviews.class);
         if (open != null) {
-            open.items().forEach(this::looksAgain);
+            open.items().forEach(this::lookUpAgain);
         }
     }
 
     /** Gives the refund a new run, which is safe in any state. */
-    void unwedges(RefundOrder order) {
+    void unwedge(RefundOrder order) {
         desk.post()
                 .uri("/refunds/{scope}/{key}/unwedge", order.scope(), order.operationKey())
                 .contentType(MediaType.APPLICATION_JSON)
@@ -47,7 +47,7 @@ final class Reviewer {
                 .toBodilessEntity();
     }
 
-    private void looksAgain(Review review) {
+    private void lookUpAgain(Review review) {
         desk.post()
                 .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
                 .contentType(MediaType.APPLICATION_JSON)

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shop's two files: what was paid, and what is to be given back. */
+/** Reads the example files of payments and refunds. */
 final class ShopFiles {
 
     /**
@@ -42,7 +42,7 @@ final class ShopFiles {
                 .toList();
     }
 
-    /** {@code scope}: the caller in whose name they are asked for. */
+    /** Reads the refunds as orders of the caller {@code scope}. */
     static List<RefundOrder> refunds(Path file, String scope) {
         return read(file).stream()
                 .map(line -> new RefundOrder(

@@ -24,15 +24,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** The shop's order service: asks for each refund, and asks again with the same key until it hears an answer. */
+/** Plays the order service: requests each refund, and retries with the same key until it gets a response. */
 final class Submission implements AutoCloseable {
 
     private static final int AT_ONCE = 16;
-    private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
-    private static final int MOST_TRIES = 120;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final int MAX_TRIES = 120;
 
-    /** One order and what the shop heard. */
-    record Answered(RefundOrder order, Acceptance answer) {
+    record Submitted(RefundOrder order, Acceptance answer) {
 
         boolean isAccepted() {
             return switch (answer) {
@@ -57,13 +56,12 @@ final class Submission implements AutoCloseable {
         }
     }
 
-    /** What the shop heard of all its orders. */
-    record Result(List<Answered> all) {
+    record Result(List<Submitted> all) {
 
         List<RefundOrder> accepted() {
             return all.stream()
-                    .filter(Answered::isAccepted)
-                    .map(Answered::order)
+                    .filter(Submitted::isAccepted)
+                    .map(Submitted::order)
                     .toList();
         }
 
@@ -95,9 +93,9 @@ final class Submission implements AutoCloseable {
         return new Submission(stubs, new RefundClient(WorkflowClient.newInstance(stubs, options), secret));
     }
 
-    /** Asks for all of them; {@code half} runs in a thread of its own when half of them are answered, and has ended when this returns. */
+    /** Submits all orders. {@code half} runs on another thread once half of them have a response, and ends before this returns. */
     Result submit(List<RefundOrder> orders, Runnable half) {
-        Queue<Answered> answers = new ConcurrentLinkedQueue<>();
+        Queue<Submitted> answers = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, orders.size() / 2);
         FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(half));
@@ -106,7 +104,7 @@ final class Submission implements AutoCloseable {
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = orders.stream()
                     .map(order -> shop.submit(() -> {
-                        answers.add(new Answered(order, ask(order)));
+                        answers.add(new Submitted(order, request(order)));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
                             aside.execute(atHalf);
@@ -121,16 +119,16 @@ final class Submission implements AutoCloseable {
         return new Result(List.copyOf(answers));
     }
 
-    private Acceptance ask(RefundOrder order) {
+    private Acceptance request(RefundOrder order) {
         for (int tries = 1; ; tries++) {
             try {
                 return client.request(order);
             } catch (WorkflowServiceException e) {
-                // No answer is no refusal: the same order with the same key is asked again.
-                if (tries == MOST_TRIES) {
+                // The order may or may not have been accepted, so it is repeated with the same key.
+                if (tries == MAX_TRIES) {
                     throw e;
                 }
-                LockSupport.parkNanos(BEFORE_ASKING_AGAIN.toNanos());
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-/** How many movements, and how much together, in minor units of one currency. */
+/** A number of refunds and their total, in minor units of one currency. */
 record Sum(long count, long minor) {
 
     static final Sum NOTHING = new Sum(0, 0);

@@ -67,7 +67,7 @@ final class Up implements Callable<Integer> {
         return ExitStatus.DONE;
     }
 
-    /** Runs until this process is told to end; stopping in order is the stack's own business. */
+    /** Runs until this process is terminated. The stack's shutdown hook then stops the services in order. */
     private int own(Progress progress) throws InterruptedException {
         StackPlan plan = StackPlan.kept(LocalStack.folder());
         try (Stack stack = Stack.start(

@@ -1,4 +1,4 @@
-/** The demonstration: a shop's refunds through a provider that loses replies, an application that is killed, and books that agree. */
+/** The commands that start services on a developer's machine: {@code demo}, {@code up}, {@code down} and {@code ledger}. */
 @NullMarked
 package dev.refundfence.demo;
 

@@ -24,7 +24,7 @@ class DemoIT {
         Path home = Path.of(System.getProperty("refunds.home"));
 
         boolean clean =
-                Demo.run(new Demo.Wish(home, 60, false, true), new PrintStream(said, true, StandardCharsets.UTF_8));
+                Demo.run(new Demo.Options(home, 60, false, true), new PrintStream(said, true, StandardCharsets.UTF_8));
 
         System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();

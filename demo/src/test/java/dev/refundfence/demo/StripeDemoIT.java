@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demonstration's refunds and its whole fault programme, with Stripe in the ledger's place as its documentation has it. */
+/** The demo's refunds and all its faults, with the Stripe stand-in in place of the ledger. */
 @Tag("service")
 @Tag("long")
 @Tag("stripe")
@@ -51,7 +51,7 @@ class StripeDemoIT {
 
         String text = said.toString(StandardCharsets.UTF_8);
         System.out.println(text);
-        // The end first: it says what does not agree.
+        // The last lines say what differs.
         assertThat(clean).as(text.substring(text.lastIndexOf("open:"))).isTrue();
         assertThat(text)
                 .contains("differences: 0   duplicates: 0")
@@ -64,7 +64,7 @@ class StripeDemoIT {
                 .containsPattern("1 +reply cut, and the money back at once");
     }
 
-    // The files' amounts, all in euro: what goes over the wire in other currencies is StripeAmountsTest's business.
+    // All in euro; StripeAmountsTest covers other currencies.
     private static List<RefundOrder> orders(String scope) {
         return ShopFiles.refunds(EXAMPLES.resolve("refunds.csv"), scope).stream()
                 .limit(REFUNDS)

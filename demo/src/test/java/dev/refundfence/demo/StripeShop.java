@@ -19,24 +19,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.web.client.RestClientException;
 
-/** The stand-in for Stripe, which does the demonstration's faults as the ledger does them ({@code docs/ledger.md}, "Faults on request"). */
+/** Injects the demo's faults into the Stripe stand-in ({@code docs/ledger.md}, "Faults on request"). */
 final class StripeShop implements FaultyProvider, AutoCloseable {
 
-    private record Fault(Map<String, Object> wish, AtomicLong struck) {
+    private record Fault(Map<String, Object> spec, AtomicLong struck) {
 
         boolean strikes(String payment, long request) {
             if (struck.get() >= number("times", Long.MAX_VALUE)) {
                 return false;
             }
-            return wish.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
+            return spec.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
         }
 
         boolean isFor(String payment) {
-            return payment.equals(wish.get("for_ref_tx"));
+            return payment.equals(spec.get("for_ref_tx"));
         }
 
         long number(String field, long otherwise) {
-            return ((Number) wish.getOrDefault(field, otherwise)).longValue();
+            return ((Number) spec.getOrDefault(field, otherwise)).longValue();
         }
     }
 
@@ -59,16 +59,16 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
     }
 
     @Override
-    public synchronized void misbehave(List<Trouble> programme) {
-        faults = programme.stream()
-                .flatMap(trouble -> trouble.faults().stream())
-                .map(wish -> new Fault(wish, new AtomicLong()))
+    public synchronized void inject(List<Scenario> scenarios) {
+        faults = scenarios.stream()
+                .flatMap(scenario -> scenario.faults().stream())
+                .map(spec -> new Fault(spec, new AtomicLong()))
                 .toList();
         requests = 0;
     }
 
     @Override
-    public synchronized List<Long> misdeeds() {
+    public synchronized List<Long> injectionCounts() {
         return faults.stream().map(fault -> fault.struck().get()).toList();
     }
 
@@ -88,14 +88,14 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
 
     private void act(String payment, Fault fault) {
         Duration time = Duration.ofMillis(fault.number("ms", 0));
-        switch (fault.wish().get("do").toString()) {
+        switch (fault.spec().get("do").toString()) {
             case "cut_reply" -> stripe.injectFaults(payment, REPLY_IS_LOST);
             case "answer_502" -> stripe.injectFaults(payment, BAD_GATEWAY);
             case "wrong_amount" -> stripe.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> stripe.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> stripe.hideRefunds(payment, 1);
             case "bounce" -> stripe.beforeAnswering(payment, () -> in(time, () -> bounce(payment)));
-            default -> throw new IllegalArgumentException("the stand-in does no " + fault.wish());
+            default -> throw new IllegalArgumentException("the stand-in does no " + fault.spec());
         }
     }
 
@@ -106,16 +106,16 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
 
     private void bounce(String payment) {
         stripe.setStatus(payment, "failed");
-        tell(stripe.event("evt_" + payment, "refund.failed", payment));
+        deliver(stripe.event("evt_" + payment, "refund.failed", payment));
     }
 
-    /** Until somebody takes it: the application may be away. */
-    private void tell(String event) {
+    /** Retries until the event is delivered, because the application may be down. */
+    private void deliver(String event) {
         try {
             webhook.accept(event);
         } catch (RestClientException away) {
             if (!closed) {
-                in(Duration.ofSeconds(1), () -> tell(event));
+                in(Duration.ofSeconds(1), () -> deliver(event));
             }
         }
     }

@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be stopped when this JVM ends, the newest first. One hook for everything: the JVM runs its hooks side by side, and an
- * application must be gone before the database that it writes to. Thread-safe.
+ * Stops services when this JVM ends, newest first. There is one hook for all, because the JVM runs hooks concurrently and an
+ * application must stop before its database. Thread-safe.
  */
 final class AtExit {
     private static final Deque<Runnable> STOPS = new ArrayDeque<>();
@@ -14,7 +14,7 @@ final class AtExit {
 
     private AtExit() {}
 
-    /** Registers a stop; it must be harmless when it is called a second time. */
+    /** Registers a stop action, which must be idempotent. */
     static synchronized void add(Runnable stop) {
         if (!hooked) {
             Runtime.getRuntime().addShutdownHook(new Thread(AtExit::stopAll, "stop-services"));
@@ -23,7 +23,6 @@ final class AtExit {
         STOPS.push(stop);
     }
 
-    /** Forgets a stop whose service was closed in time. */
     static synchronized void remove(Runnable stop) {
         STOPS.remove(stop);
     }
@@ -33,7 +32,7 @@ final class AtExit {
             try {
                 next.run();
             } catch (RuntimeException e) {
-                // One service that resists must not keep the ones below it alive.
+                // A failure to stop one service must not leave the others running.
                 System.err.println("could not stop a service: " + e.getMessage());
             }
         }

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that we started and that must not outlive us. Its output goes to a file. It ends by {@link #stop}, by the JVM's orderly
- * end, and, because it is tied to a pipe that only we hold open, even when this JVM is killed with -9. Thread-safe.
+ * A child process that logs to a file and never outlives this JVM. It is tied to a pipe that only this JVM holds open, so it ends even
+ * after {@code kill -9}. Thread-safe.
  */
 public final class Child {
     /**
-     * Run by sh around every program: a watcher waits for the end of its standard input, which is the end of our JVM, and then stops
-     * the program, which has the shell's own process id because of exec. Ten seconds later it is killed.
+     * A shell wrapper. A background watcher waits for standard input to close, which happens when this JVM ends. It then sends SIGTERM
+     * to the program (which has the shell's process id because of exec), and SIGKILL ten seconds later.
      */
     private static final String TETHER = "exec 3<&0; (cat <&3 >/dev/null; kill -TERM $$ || exit; n=0;"
             + " while [ $n -lt 10 ] && kill -0 $$; do sleep 1; n=$((n+1)); done; kill -KILL $$) >/dev/null 2>&1 &"
@@ -26,7 +26,7 @@ public final class Child {
     /**
      * What to run.
      *
-     * @param name what people call it, for messages
+     * @param name for messages
      * @param arguments the program and its arguments
      * @param environment variables added to our own
      * @param log gets its standard output and error; appended to
@@ -58,7 +58,7 @@ public final class Child {
     /** Starts it; {@code grace} is how long it may take to end after SIGTERM before it is killed. */
     public static Child start(Command command, Duration grace) {
         List<String> line = new ArrayList<>();
-        // A session of its own keeps a terminal's Ctrl-C away from it: we stop our children ourselves, in order.
+        // A separate session shields it from the terminal's Ctrl-C, so that children can be stopped in order.
         Executables.find("setsid").ifPresent(setsid -> line.add(setsid.toString()));
         line.addAll(List.of("sh", "-c", TETHER, command.name()));
         line.addAll(command.arguments());
@@ -104,7 +104,7 @@ public final class Child {
         return command.log();
     }
 
-    /** Waits for its own end and gives its exit status; when the time is over it is stopped and {@code -1} is given. */
+    /** Waits for it to exit and returns its status. On a time-out it is stopped and {@code -1} is returned. */
     public int await(Duration atMost) {
         try {
             if (process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -118,7 +118,7 @@ public final class Child {
         return -1;
     }
 
-    /** SIGTERM, then SIGKILL when the grace is over. Returns when it is gone; harmless when it is gone already. */
+    /** Sends SIGTERM, then SIGKILL after the grace period, and waits for the exit. Idempotent. */
     public void stop() {
         process.destroy();
         try {
@@ -132,7 +132,7 @@ public final class Child {
         AtExit.remove(stop);
     }
 
-    /** SIGKILL, as a crash. Returns when it is gone. */
+    /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         process.destroyForcibly();
         process.onExit().join();

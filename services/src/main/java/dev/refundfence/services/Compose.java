@@ -8,21 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Database and Temporal of docker-compose.yml, for a stack that is kept where a Docker engine answers. */
+/** Runs the database and Temporal of docker-compose.yml for {@code ./refunds up}, if Docker is available. */
 public final class Compose {
     /** The first time both images are pulled. */
     private static final Duration UP = Duration.ofMinutes(10);
 
     private static final Duration DOWN = Duration.ofMinutes(2);
 
-    // Not the file's own: who has that stack up himself keeps his containers, and his database its passwords.
+    // Differs from the file's project name, so that a stack started with docker compose keeps its containers and
+    // passwords.
     private static final String PROJECT = "refund-fence-up";
 
     private Compose() {}
 
     /**
-     * Brings both up and gives the environment variables that name them; empty where something else is named already, or there is no engine,
-     * no compose, or it does not work, each of which is told.
+     * Starts both and returns the environment variables with their addresses. Empty if the environment already names a server, or if
+     * Docker or compose is missing or fails.
      */
     public static Optional<Map<String, String>> up(Progress progress, Path folder) {
         Map<String, String> given = System.getenv();
@@ -31,13 +32,13 @@ public final class Compose {
         }
         Path log = folder.resolve("compose.log");
         if (run(log, List.of("version"), DOWN) != 0) {
-            progress.say("docker: an engine answers, but there is no docker compose: passed over");
+            progress.say("docker: an engine answers, but there is no docker compose: skipped");
             return Optional.empty();
         }
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
         int logged = Folders.lines(log).size();
         if (run(log, List.of("up", "--detach", "--wait", "database", "temporal"), UP) != 0) {
-            progress.say("docker: passed over, compose says: " + ServerLog.reason(log, logged));
+            progress.say("docker: skipped, compose says: " + ServerLog.reason(log, logged));
             run(log, List.of("down"), DOWN);
             return Optional.empty();
         }
@@ -64,7 +65,7 @@ public final class Compose {
                 "http://127.0.0.1:" + ports.get(StackPort.TEMPORAL_UI));
     }
 
-    /** The secrets in the file, made now if need be. */
+    /** Reads the secrets in the file, after generating the missing ones. */
     static Map<String, String> secrets(Path file, Path log) {
         Child.run(List.of("sh", "" + Home.folder().resolve("src/main/docker/make-secrets"), "" + file), log, DOWN);
         Map<String, String> secrets = new HashMap<>();

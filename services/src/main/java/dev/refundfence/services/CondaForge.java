@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Programs that conda-forge builds from their makers' sources, installed once under {@code .cache/conda-forge}. */
+/** Programs from conda-forge, installed once under {@code .cache/conda-forge}. */
 enum CondaForge {
     MYSQL("mysql-server", "mysqld"),
     TEMPORAL("temporalio-cli", "temporal");
@@ -32,7 +32,7 @@ enum CondaForge {
     }
 
     /**
-     * The program, installed now if need be; empty if there is nothing to install it with.
+     * Returns the program, installing it if necessary; empty if no installer is available.
      *
      * @throws ServiceMissingException if the installation fails, or this platform has no lock
      */
@@ -45,7 +45,7 @@ enum CondaForge {
 
     Optional<Path> program(Progress progress, Path root, Optional<Path> installer) {
         List<String> pins = pins(PLATFORM);
-        // Other pins, another folder: a server may be running from the old one.
+        // The folder depends on the pins, because a server may still be running from an older one.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
         // Test JVMs start side by side: one installs, the others wait for it.
         try (FolderLock lock = FolderLock.await(folder)) {
@@ -62,7 +62,7 @@ enum CondaForge {
                     progress.say("trying once more: " + failed.getMessage());
                     install(installer.get(), prefix, pins);
                 }
-                // Last, so that an installation that broke off is done again.
+                // Written last, so that an interrupted installation is repeated.
                 Folders.write(done, "");
             }
             return Optional.of(prefix.resolve("bin").resolve(program));

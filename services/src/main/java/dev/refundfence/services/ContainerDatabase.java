@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.mysql.MySQLContainer;
 
-/** MySQL in a container. Its files go with the container: what must be kept is kept by compose (docker-compose.yml). */
+/** MySQL in a container, without persistent data. {@link Compose} is used where data must be kept. */
 final class ContainerDatabase {
     private static final String TAG = "mysql:8.4.13";
     private static final String DIGEST = "@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
@@ -21,8 +21,7 @@ final class ContainerDatabase {
         progress.say("database: starting the container " + TAG);
         long began = System.nanoTime();
         String password = Randoms.letters(24);
-        // No tag: beside a digest, Testcontainers takes it for a part of the name.
-        // The container knows root with the same password as the first user.
+        // The container's root gets the same password as its first user.
         MySQLContainer container = new MySQLContainer("mysql" + DIGEST).withPassword(password);
         container.withCommand(arguments(place).toArray(String[]::new));
         try {

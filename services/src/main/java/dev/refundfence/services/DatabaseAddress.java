@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A database server and the user by whom we make schemas in it.
+ * A database server and its administrator login.
  *
  * @param server JDBC address up to and with the slash before the schema
  * @param settings the driver's settings, in order
@@ -28,7 +28,7 @@ record DatabaseAddress(String server, Map<String, String> settings, String user,
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
     }
 
-    /** A server of ours on the loopback address, where asking the server for its public key gives nothing away. */
+    /** A server that we started on the loopback address, where public key retrieval is safe. */
     static DatabaseAddress loopback(int port, String user, String password) {
         DatabaseAddress address = of("127.0.0.1", port, user, password);
         Map<String, String> settings = new LinkedHashMap<>(address.settings());
@@ -37,14 +37,14 @@ record DatabaseAddress(String server, Map<String, String> settings, String user,
         return new DatabaseAddress(address.server(), settings, user, password);
     }
 
-    /** A server of ours that a container engine shows under that host and port. */
+    /** A server that we started, reachable at this host and port. */
     static DatabaseAddress of(String host, int port, String user, String password) {
         Map<String, String> settings = new LinkedHashMap<>(REQUIRED);
         settings.put("allowPublicKeyRetrieval", "true");
         return new DatabaseAddress("jdbc:mysql://" + host + ":" + port + "/", settings, user, password);
     }
 
-    /** Somebody else's server: his settings win where both name one. {@code url} may name a schema, which is left out here. */
+    /** An external server. The settings in {@code url} override ours; a schema in it is ignored. */
     static DatabaseAddress given(String url, String user, String password) {
         int slash = url.indexOf('/', "jdbc:mysql://".length());
         if (!url.startsWith("jdbc:mysql://") || slash < 0) {
@@ -71,7 +71,6 @@ record DatabaseAddress(String server, Map<String, String> settings, String user,
         return DriverManager.getConnection(url(""), user, password);
     }
 
-    /** Whether we get in there now. */
     boolean answers() {
         try (Connection connection = connect()) {
             return connection.isValid(1);

@@ -3,7 +3,7 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 
 /**
- * Where a database of ours lives and how careful it is.
+ * The folder, port and durability of a database server that we start.
  *
  * @param folder everything it writes is under here; a kept folder keeps its schemas
  * @param port on the loopback address; 0 takes a free one
@@ -22,7 +22,7 @@ public record DatabasePlace(Path folder, int port, boolean durable) {
         return new DatabasePlace(folder, 0, false);
     }
 
-    /** The same for one kind of server: each kind has files that no other can read. */
+    /** A subfolder for one server product, because MySQL and MariaDB cannot read each other's files. */
     DatabasePlace within(String name) {
         return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable);
     }

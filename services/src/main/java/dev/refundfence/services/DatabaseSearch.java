@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The order in which a database is looked for, and what is said on the way. */
+/** Tries the possible sources of a database server in order, and reports the choice. */
 final class DatabaseSearch {
-    /** One place to look: empty means that there is nothing there, an exception that it is there and does not work. */
-    private interface Look {
-        Optional<DatabaseServer> into(Progress progress, DatabasePlace place);
+    /** Returns empty if the source is not available, and throws if it is available but fails. */
+    private interface Source {
+        Optional<DatabaseServer> start(Progress progress, DatabasePlace place);
     }
 
     private DatabaseSearch() {}
@@ -21,33 +21,33 @@ final class DatabaseSearch {
             return given.get();
         }
         List<String> tried = new ArrayList<>(List.of("REFUNDS_DB_URL is not set"));
-        Map<String, Look> looks = new LinkedHashMap<>();
-        looks.put("a Docker engine", ContainerDatabase::start);
-        looks.put(
+        Map<String, Source> sources = new LinkedHashMap<>();
+        sources.put("a Docker engine", ContainerDatabase::start);
+        sources.put(
                 "a mysqld on the PATH",
                 (say, where) -> Executables.find("mysqld").map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
-        // A kept stack must not come back empty because a download works today.
+        // A stack that has data in MariaDB must not switch to an empty MySQL.
         if (!EmbeddedDatabase.hasDataIn(place)) {
-            looks.put(
+            sources.put(
                     "conda-forge (by micromamba, mamba or conda)",
                     (say, where) ->
                             CondaForge.MYSQL.program(say).map(mysqld -> InstalledDatabase.start(say, where, mysqld)));
         }
         if (System.getenv("NO_EMBEDDED_SERVERS") == null) {
-            looks.put("the embedded MariaDB", (say, where) -> Optional.of(EmbeddedDatabase.start(say, where)));
+            sources.put("the embedded MariaDB", (say, where) -> Optional.of(EmbeddedDatabase.start(say, where)));
         }
-        for (Map.Entry<String, Look> look : looks.entrySet()) {
+        for (Map.Entry<String, Source> source : sources.entrySet()) {
             try {
-                Optional<DatabaseServer> found = look.getValue().into(progress, place);
+                Optional<DatabaseServer> found = source.getValue().start(progress, place);
                 if (found.isPresent()) {
                     return found.get();
                 }
-                tried.add(look.getKey() + " is not there");
-            } catch (FolderInUseException e) {
+                tried.add(source.getKey() + " is not there");
+            } catch (FolderLock.FolderInUseException e) {
                 throw e;
             } catch (ServiceMissingException doesNotWork) {
-                tried.add(look.getKey() + " does not work: " + doesNotWork.getMessage());
-                progress.say("database: passed over " + look.getKey() + ": " + doesNotWork.getMessage());
+                tried.add(source.getKey() + " does not work: " + doesNotWork.getMessage());
+                progress.say("database: skipped " + source.getKey() + ": " + doesNotWork.getMessage());
             }
         }
         throw new ServiceMissingException("no database: " + String.join("; ", tried)
@@ -55,7 +55,7 @@ final class DatabaseSearch {
                 + " REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD.");
     }
 
-    /** A given address that does not answer is an error and not passed over: somebody meant that server and no other. */
+    /** The server in {@code REFUNDS_DB_URL}, if set. If it is unreachable this throws, and no other source is tried. */
     static Optional<DatabaseServer> given(Progress progress, Map<String, String> environment) {
         String url = environment.getOrDefault("REFUNDS_DB_URL", "");
         if (url.isBlank()) {

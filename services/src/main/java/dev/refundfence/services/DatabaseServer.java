@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A database server that is there: one that the environment names, one in a container, one that we run. It gives out schemas, each
- * with users of its own, so that many tests share one server. Thread-safe.
+ * A running database server: external, in a container, or a child process. It creates schemas with their own users, so that many tests
+ * can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
     private final DatabaseAddress address;
@@ -37,14 +37,14 @@ public final class DatabaseServer implements AutoCloseable {
         return Shared.FOUND;
     }
 
-    /** As {@link #shared()}, but always the embedded MariaDB, for the tests that show that it does as well. */
+    /** As {@link #shared()}, but always the embedded MariaDB. */
     public static DatabaseServer sharedEmbedded() {
         return SharedEmbedded.STARTED;
     }
 
     /**
-     * The first that is there: the address in {@code REFUNDS_DB_URL}, a Docker engine, a {@code mysqld} on the PATH, conda-forge's, the embedded
-     * MariaDB. Each choice, and why an earlier one was passed over, is one line.
+     * Uses the first that is available: the address in {@code REFUNDS_DB_URL}, Docker, a {@code mysqld} on the PATH, conda-forge's,
+     * the embedded MariaDB. The choice and each failure are reported to {@code progress}.
      *
      * @throws ServiceMissingException if nothing works, with every place that was tried
      */
@@ -57,14 +57,9 @@ public final class DatabaseServer implements AutoCloseable {
         return find(progress, DatabasePlace.kept(folder));
     }
 
-    /** The embedded MariaDB, whatever else is there; on a free port, its files under the folder. */
-    public static DatabaseServer embedded(Path folder) {
-        return EmbeddedDatabase.start(line -> {}, DatabasePlace.kept(folder));
-    }
-
     /**
-     * Makes the schema and its two users, or finds them: called again it gives the same access. On a later server over the same folder the
-     * schema is still there and its users get new passwords.
+     * Creates the schema and its two users. Idempotent. After a restart of the server the schema remains, and its users get new
+     * passwords.
      *
      * @param name small letters, digits and underscores, at most 24
      */
@@ -72,19 +67,18 @@ public final class DatabaseServer implements AutoCloseable {
         return schemas.computeIfAbsent(name, wanted -> SchemaMaker.create(address, wanted));
     }
 
-    /** A schema that nobody else has. On a server that is not ours it is dropped when this object is closed. */
+    /** Creates a schema with a unique name, which {@link #close} drops. */
     public synchronized SchemaAccess freshSchema() {
         String name = "fresh_" + Randoms.letters(12);
         fresh.add(name);
         return createSchema(name);
     }
 
-    /** What answers, e.g. {@code MySQL 9.7.4} or {@code MariaDB 11.4.5}. */
+    /** Name and version, e.g. {@code MySQL 9.7.4} or {@code MariaDB 11.4.5}. */
     public String product() {
         return product;
     }
 
-    /** MariaDB behaves differently in places that the tests name. */
     public boolean isMariaDb() {
         return product.toLowerCase(Locale.ROOT).startsWith("mariadb");
     }
@@ -94,7 +88,7 @@ public final class DatabaseServer implements AutoCloseable {
         return address.server().substring("jdbc:mysql://".length()).replace("/", "");
     }
 
-    /** Drops the fresh schemas and stops the server if we started it. Harmless the second time. */
+    /** Drops the fresh schemas and stops the server if we started it. Idempotent. */
     @Override
     public synchronized void close() {
         AtExit.remove(close);

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts a stack in a process of its own that outlives us, and follows it until it is up. That process owns every other one, so that
- * ending it is all there is to stop.
+ * Starts a stack in a background process and prints its log until it is ready. That process owns all the others, so ending it stops
+ * the stack.
  */
 public final class DetachedStack {
     private final Path folder;
@@ -35,7 +35,7 @@ public final class DetachedStack {
     /**
      * Returns when everything is ready. If we are stopped meanwhile, so is the stack.
      *
-     * @throws ServiceMissingException if the owner ends before; its own words are in what was told
+     * @throws ServiceMissingException if the owner exits early; its output has been passed to {@code progress}
      */
     public StackState start(Progress progress) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
@@ -44,18 +44,18 @@ public final class DetachedStack {
         Process owner = launch(log, containers.orElse(Map.of()));
         Runnable stop = owner::destroy;
         AtExit.add(stop);
-        int told = 0;
+        int printed = 0;
         while (true) {
-            // Looked at before the log: what an owner said before it ended is then told completely.
+            // Checked before reading the log, so that the last lines of an owner that exited are not lost.
             boolean alive = owner.isAlive();
             Optional<StackState> state = StackState.running(folder);
             List<String> lines = Folders.lines(log);
             // Without the addresses, which our caller prints.
             lines.stream()
-                    .skip(told)
+                    .skip(printed)
                     .filter(line -> !line.matches(" {2}[a-z].*"))
                     .forEach(progress::say);
-            told = lines.size();
+            printed = lines.size();
             if (state.isPresent()) {
                 AtExit.remove(stop);
                 return state.get();
@@ -88,7 +88,7 @@ public final class DetachedStack {
         command.addAll(List.of("-cp", classPath(), main));
         command.addAll(arguments);
         try {
-            // No pipe to us: the owner goes on when we end.
+            // No pipe to this JVM: the owner must outlive it.
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))

@@ -19,13 +19,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Whether a Docker engine really answers: a client without an engine is common, and asking by it takes seconds. */
+/** Pings the Docker engine directly. A client without an engine is common, and the client takes seconds to find that out. */
 final class DockerEngine {
     private static final int SECONDS = 3;
 
     private DockerEngine() {}
 
-    /** Asks the engine that {@code DOCKER_HOST} names, else those at the usual sockets. */
+    /** Pings the engine at {@code DOCKER_HOST}, else the usual sockets. */
     static boolean answers() {
         return addresses(System.getenv()).stream().anyMatch(DockerEngine::answers);
     }
@@ -51,7 +51,7 @@ final class DockerEngine {
                 .toList();
     }
 
-    /** In a thread of its own: a channel over a socket file knows no timeout. */
+    /** Runs in its own thread, because a Unix socket channel has no time-out. */
     private static boolean answers(SocketAddress address) {
         FutureTask<Boolean> ping = new FutureTask<>(() -> ping(address));
         Thread.ofVirtual().start(ping);

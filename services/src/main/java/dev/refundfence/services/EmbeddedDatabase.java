@@ -55,7 +55,7 @@ final class EmbeddedDatabase {
         builder.setDataDir(MysqlProcess.data(place).toFile());
         builder.setTmpDir(Folders.create(place.folder().resolve("tmp")).toString());
         builder.setDeletingTemporaryBaseAndDataDirsOnShutdown(false);
-        // Only the installation runs by this configuration: as root it must be allowed to by name.
+        // This configuration is used for the installation only. Running as root needs an explicit option.
         MysqlProcess.rootUser().forEach(builder::addArg);
         return builder.build();
     }

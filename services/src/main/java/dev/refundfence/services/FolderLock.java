@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a second run of ours out of a folder while the first one lives; the system frees it when a run dies. */
+/** An exclusive lock on a folder. The operating system releases it when the process dies. */
 final class FolderLock implements AutoCloseable {
-    /** Held, not only taken: the JVM forgets a lock that nobody refers to. */
+    /** Must stay referenced, or the garbage collector may release the lock. */
     private final FileLock lock;
 
     private final Path folder;
@@ -66,6 +66,15 @@ final class FolderLock implements AutoCloseable {
             lock.acquiredBy().close();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot free a folder's lock", e);
+        }
+    }
+
+    /** Another run has locked the folder. The search for a database must fail here, and not try the next source. */
+    static final class FolderInUseException extends ServiceMissingException {
+        private static final long serialVersionUID = 1L;
+
+        FolderInUseException(Path folder) {
+            super("another run uses " + folder + " now: stop it first (./refunds down)");
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders that we made. */
+/** File operations that throw unchecked exceptions. */
 public final class Folders {
     private Folders() {}
 
@@ -22,7 +22,7 @@ public final class Folders {
         }
     }
 
-    /** Only its owner can look into it, also if it was there before. */
+    /** Creates the folder if necessary and restricts it to its owner. */
     static Path createPrivate(Path folder) {
         try {
             return Files.setPosixFilePermissions(create(folder), PosixFilePermissions.fromString("rwx------"));
@@ -64,7 +64,7 @@ public final class Folders {
         }
     }
 
-    /** The lines of a text file, none if it is not there. Bytes that are no UTF-8 are replaced: a log is only read to people. */
+    /** The lines of a text file; empty if it does not exist. Invalid UTF-8 is replaced, because logs may contain any bytes. */
     static List<String> lines(Path file) {
         try {
             return Files.exists(file)

@@ -11,7 +11,7 @@ final class Home {
         return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
     }
 
-    /** Where everything goes that a run makes or downloads; ignored by Git. */
+    /** The folder for generated and downloaded files, which Git ignores. */
     static Path cache() {
         return Folders.create(folder().resolve(".cache"));
     }

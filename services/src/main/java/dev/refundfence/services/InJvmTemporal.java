@@ -19,7 +19,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.UUID;
 
-/** Temporal's test server inside this JVM: enough to run workflows, and nothing to look at them by. */
+/** Temporal's test server inside this JVM. It runs workflows, but has no UI and cannot list them. */
 final class InJvmTemporal {
     private InJvmTemporal() {}
 
@@ -37,7 +37,7 @@ final class InJvmTemporal {
         return TemporalServer.embedded(address, close);
     }
 
-    /** As {@code TestServer.createPortBoundServer}, which listens on all interfaces. Answers what stops it. */
+    /** Like {@code TestServer.createPortBoundServer}, but on the loopback address only. Returns the action that stops it. */
     private static Runnable listen(int port) {
         TestServicesStarter temporal = new TestServicesStarter(true, 0);
         HealthStatusManager health = new HealthStatusManager();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** An installed {@code mysqld}, run over a data folder of ours: the machine's own database and its settings are left alone. */
+/** Runs an installed {@code mysqld} on our own data folder, without touching the machine's database or settings. */
 final class InstalledDatabase {
     private static final Duration INITIALISE = Duration.ofMinutes(3);
 
@@ -36,10 +36,10 @@ final class InstalledDatabase {
         }
     }
 
-    /** Some systems install MariaDB under that name; it is made ready in another way, which the embedded one knows. */
+    /** Some systems install MariaDB as {@code mysqld}. It is initialised differently, so the search moves on to another source. */
     private static void refuseMariaDb(Path mysqld, DatabasePlace place) {
         Path log = place.folder().resolve("version.log");
-        // It may tell of another program that was passed over.
+        // The log may be from another mysqld that was tried before.
         Folders.delete(log);
         Child.run(List.of("" + mysqld, "--version"), log, INITIALISE);
         String version = String.join(" ", Folders.lines(log));
@@ -54,7 +54,7 @@ final class InstalledDatabase {
             return;
         }
         progress.say("database: making a new data folder with " + mysqld);
-        // An earlier try may have been cut off in the middle: its half of a folder would be refused.
+        // mysqld refuses a data folder that an interrupted initialisation left behind.
         Folders.delete(MysqlProcess.data(place));
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUser());

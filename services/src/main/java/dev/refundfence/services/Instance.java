@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One process of the application, which can be ended in every way that a process ends, and started again. Thread-safe. */
+/** One service process that can be stopped, killed, suspended and restarted. Thread-safe. */
 public final class Instance {
 
     private static final long SIGNAL_SECONDS = 10;
@@ -38,16 +38,16 @@ public final class Instance {
         return service;
     }
 
-    /** In order, by SIGTERM: it ends what it does first. Returns when it is gone. */
+    /** Stops it gracefully with SIGTERM and waits for the exit. */
     public synchronized void stop() {
         if (service != null) {
-            // A process that stands still would hear the signal only when somebody lets it go on.
+            // A suspended process handles the signal only after it is resumed.
             resume();
             service.stop();
         }
     }
 
-    /** By SIGKILL, as a crash in the middle of whatever it does, also while it is suspended. Returns when it is gone. */
+    /** Simulates a crash with SIGKILL and waits for the exit. Works on a suspended process too. */
     public synchronized void kill() {
         if (service != null) {
             progress.say(recipe.name() + ": killed (process " + service.pid() + ")");
@@ -55,12 +55,12 @@ public final class Instance {
         }
     }
 
-    /** By SIGSTOP, as a machine that stalls: it does nothing from now on, and will not know that time has passed. */
+    /** Simulates a stalled machine with SIGSTOP. */
     public void suspend() {
         signal("STOP");
     }
 
-    /** By SIGCONT: it goes on with whatever it was doing. */
+    /** Resumes it with SIGCONT. */
     public void resume() {
         signal("CONT");
     }
@@ -75,7 +75,7 @@ public final class Instance {
         return "http://127.0.0.1:" + recipe.port();
     }
 
-    /** Java itself knows two signals only. */
+    /** Java's process API can send only SIGTERM and SIGKILL. */
     private void signal(String name) {
         process().ifPresent(process -> run(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())));
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
-/** The executable jars of our own services. */
+/** Copies the built jars to a folder from which they can run. */
 public final class Jars {
     private Jars() {}
 
@@ -42,8 +42,8 @@ public final class Jars {
     }
 
     /**
-     * Unpacks it to run from, and answers the jar to start. From jars within a jar a service takes twice as long until it is ready. And a
-     * build while the stack is up would change the jar under a running JVM, which then finds its classes no longer.
+     * Unpacks a Spring Boot jar and returns the jar to start. Unpacked, a service starts twice as fast, and a later build cannot
+     * replace the jar under a running JVM.
      *
      * @throws ServiceMissingException if it is not built
      */
@@ -76,7 +76,7 @@ public final class Jars {
         return unpacked.resolve(jar.getFileName());
     }
 
-    /** Of its content: each build has the same time, so that it can be repeated byte for byte. */
+    /** A hash of the content. The modification time is useless, because reproducible builds all have the same. */
     private static String fingerprint(Path jar) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             String entries = zip.stream()
@@ -88,7 +88,7 @@ public final class Jars {
         }
     }
 
-    /** Whole or not at all, also when two start at once. */
+    /** Atomic, also when two processes run it at once. */
     private static void publish(Path jar, Path jars, Path unpacked, Transfer transfer) {
         try {
             Path half = Files.createTempDirectory(jars, "half");
@@ -107,7 +107,7 @@ public final class Jars {
         }
     }
 
-    /** All but the last one before: an old stack that is still stopping may run from that. */
+    /** Keeps the newest two, because a stack that is still stopping may run from the previous one. */
     private static void deleteOlder(Path jars, String name) {
         try (Stream<Path> unpacked = Files.list(jars)) {
             unpacked.filter(build -> build.getFileName().toString().startsWith(name))
@@ -121,7 +121,7 @@ public final class Jars {
         }
     }
 
-    /** By the tool that Spring Boot puts into each executable jar. */
+    /** Uses the tool that Spring Boot puts into each executable jar. */
     private static void extract(Path jar, Path folder) {
         String java = ProcessHandle.current().info().command().orElse("java");
         try {
@@ -136,9 +136,9 @@ public final class Jars {
                             "" + folder)
                     .redirectErrorStream(true)
                     .start();
-            String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (tool.waitFor() != 0) {
-                throw new ServiceMissingException(jar + " cannot be unpacked to " + folder + ": " + said);
+                throw new ServiceMissingException(jar + " cannot be unpacked to " + folder + ": " + output);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack " + jar, e);

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One of our own services as a process of its own, on the JDK that runs us. Used by one thread at a time. */
+/** The application or the ledger as a child process on the current JDK. Not thread-safe. */
 final class JavaService {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
@@ -20,13 +20,13 @@ final class JavaService {
     /** Covers a cold start on a busy machine with the first migration. */
     private static final Duration READY = Duration.ofMinutes(3);
 
-    /** The services end calls in flight before they go; a provider's call may last 3 s. */
+    /** Long enough for a graceful shutdown, which waits for provider calls in flight. */
     private static final Duration STOP = Duration.ofSeconds(30);
 
     /**
      * How to run it.
      *
-     * @param name for people
+     * @param name for messages
      * @param program what java is to run: {@code -jar} and an executable jar, or a class path and a main class
      * @param arguments after the program
      * @param environment variables added to ours
@@ -48,7 +48,7 @@ final class JavaService {
             environment = Map.copyOf(environment);
         }
 
-        /** The same beside it, on free ports and with a log of its own. */
+        /** A recipe for another instance, with free ports and its own log. */
         Recipe another(String name) {
             int port = Ports.free();
             int management = Ports.free();
@@ -76,7 +76,7 @@ final class JavaService {
         this.child = child;
     }
 
-    /** Starts it and returns at once; {@link #awaitReady} tells when it can be used. */
+    /** Starts it without waiting; see {@link #awaitReady}. */
     static JavaService start(Progress progress, Recipe recipe) {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
@@ -90,7 +90,7 @@ final class JavaService {
 
     /** @throws ServiceMissingException if it ends or is not ready in time, with what its log says */
     void awaitReady() {
-        long said = started;
+        long reported = started;
         while (!Ports.isBusy(recipe.managementPort()) || !isReady()) {
             long now = System.nanoTime();
             if (!child.isAlive() || now - started > READY.toNanos()) {
@@ -98,8 +98,8 @@ final class JavaService {
                 throw new ServiceMissingException("the " + recipe.name() + " did not become ready at " + recipe.port()
                         + "; " + recipe.log() + " ends with:\n" + lastLines());
             }
-            if (now - said > Duration.ofSeconds(10).toNanos()) {
-                said = now;
+            if (now - reported > Duration.ofSeconds(10).toNanos()) {
+                reported = now;
                 progress.say(recipe.name() + ": still starting after "
                         + Duration.ofNanos(now - started).toSeconds() + " s (" + recipe.log() + ")");
             }
@@ -118,10 +118,10 @@ final class JavaService {
     private boolean isReady() {
         URI readiness = URI.create("http://127.0.0.1:" + recipe.managementPort() + "/actuator/health/readiness");
         try {
-            HttpRequest ask = HttpRequest.newBuilder(readiness)
+            HttpRequest request = HttpRequest.newBuilder(readiness)
                     .timeout(Duration.ofSeconds(3))
                     .build();
-            return HTTP.send(ask, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+            return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException notYet) {
             return false;
         } catch (InterruptedException e) {
@@ -142,12 +142,10 @@ final class JavaService {
         return child.pid();
     }
 
-    /** In order: it ends what it does first. */
     void stop() {
         child.stop();
     }
 
-    /** As a crash: SIGKILL. */
     void kill() {
         child.kill();
     }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The ledger's own program in the foreground, with its database found if none is given. */
+/** Runs the ledger in the foreground, and finds a database for it if none is configured. */
 public final class LedgerCommand {
     private LedgerCommand() {}
 
     /**
-     * Runs it until it ends and gives its exit status.
+     * Runs it until it exits and returns its status.
      *
      * @param folder of the stack whose database is used when {@code LEDGER_DB_URL} is not set
-     * @param arguments handed through
+     * @param arguments passed to the ledger
      * @throws ServiceMissingException if its jar or a database is missing, or a running stack uses the folder
      */
     public static int run(Progress progress, Path folder, List<String> arguments) throws InterruptedException {
@@ -25,7 +25,7 @@ public final class LedgerCommand {
             return run(program, arguments, Map.of());
         }
         Optional<SchemaAccess> running =
-                StackState.running(folder).flatMap(state -> KeptAccess.read(Stack.ledgerAccess(folder)));
+                StackState.running(folder).flatMap(state -> LoginFiles.read(Stack.ledgerAccess(folder)));
         if (running.isPresent()) {
             progress.say("ledger: with the database of the stack that is up");
             return run(program, arguments, environment(running.get()));
@@ -64,7 +64,7 @@ public final class LedgerCommand {
         }
     }
 
-    /** The database below must not go before the ledger has. */
+    /** Waits for the exit, so that the database is not stopped before the ledger. */
     private static void stop(Process ledger) {
         ledger.destroy();
         ledger.onExit().join();

@@ -5,6 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs one server program, MySQL's or MariaDB's, over a data folder that is already initialised. */
 final class MysqlProcess {
@@ -21,7 +25,7 @@ final class MysqlProcess {
      *
      * @param command the program and the arguments that come before all others
      * @param environment variables added to ours
-     * @param mysql whether it is MySQL; MariaDB knows some of the settings by no name
+     * @param mysql whether it is MySQL; MariaDB does not support some of the options
      */
     record Program(List<String> command, Map<String, String> environment, boolean mysql) {
         Program {
@@ -46,17 +50,17 @@ final class MysqlProcess {
         return place.folder().resolve("server.log");
     }
 
-    /** Its own: a server that starts deletes the temporary tables that it finds there, also another server's. */
+    /** Each server needs its own, because a starting server deletes all temporary tables that it finds there. */
     static String tmpdir(DatabasePlace place) {
         return "--tmpdir=" + Folders.create(place.folder().resolve("tmp"));
     }
 
-    /** MySQL refuses to run as root unless it is told to by name. */
+    /** MySQL runs as root only with this option. */
     static List<String> rootUser() {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
     }
 
-    /** Starts it and waits until it answers. The lock, by which the folder is ours alone, is freed when the server is closed. */
+    /** Starts it and waits until it accepts connections. Closing the server releases the lock. */
     DatabaseServer start(FolderLock lock) {
         Leftover.stop(place.folder().resolve("server.pid"), data(place));
         int port = place.port() == 0 ? Ports.free() : place.port();
@@ -72,7 +76,7 @@ final class MysqlProcess {
                 STOP);
         DatabaseAddress address = DatabaseAddress.loopback(port, ADMIN, password);
         try {
-            awaitAnswer(child, address, port, logged);
+            awaitConnection(child, address, port, logged);
             return new DatabaseServer(address, () -> {
                 child.stop();
                 lock.close();
@@ -117,11 +121,14 @@ final class MysqlProcess {
         return arguments;
     }
 
-    /** Run by the server at each start: a user for us with a new password, so that none has to be kept. The installers leave root without one. */
+    /**
+     * SQL that the server runs at each start. It gives our administrator a new password, so that none must be stored, and drops root,
+     * which the installers leave without a password.
+     */
     private Path adminFile(String password) {
         Path file = place.folder().resolve("admin.sql");
         String user = "'" + ADMIN + "'@'127.0.0.1'";
-        KeptAccess.write(file, List.of("""
+        LoginFiles.write(file, List.of("""
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
                 ALTER USER %1$s IDENTIFIED BY '%2$s';
                 GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
@@ -130,7 +137,7 @@ final class MysqlProcess {
         return file;
     }
 
-    private void awaitAnswer(Child child, DatabaseAddress address, int port, int logged) {
+    private void awaitConnection(Child child, DatabaseAddress address, int port, int logged) {
         long deadline = System.nanoTime() + START.toNanos();
         while (System.nanoTime() < deadline) {
             if (!child.isAlive()) {
@@ -144,5 +151,49 @@ final class MysqlProcess {
         }
         throw new ServiceMissingException("no answer at " + address.server() + " after " + START.toSeconds() + " s; "
                 + child.log() + " says: " + ServerLog.reason(log(place), logged));
+    }
+
+    /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */
+    private static final class Leftover {
+        private static final Duration GRACE = Duration.ofSeconds(20);
+
+        private Leftover() {}
+
+        /** Checks the command line first, because the process id may have been reused. */
+        static void stop(Path pidFile, Path data) {
+            pid(pidFile)
+                    .flatMap(ProcessHandle::of)
+                    .filter(process -> commandLine(process).contains(data.toString()))
+                    .ifPresent(Leftover::end);
+        }
+
+        private static Optional<Long> pid(Path file) {
+            List<String> lines = Folders.lines(file);
+            return lines.isEmpty() || !lines.getFirst().strip().matches("\\d{1,10}")
+                    ? Optional.empty()
+                    : Optional.of(Long.valueOf(lines.getFirst().strip()));
+        }
+
+        /** Linux provides the whole command line, other systems only the arguments. */
+        private static String commandLine(ProcessHandle process) {
+            ProcessHandle.Info about = process.info();
+            return about.commandLine().orElse("")
+                    + String.join(" ", about.arguments().orElse(new String[0]));
+        }
+
+        private static void end(ProcessHandle process) {
+            process.destroy();
+            try {
+                process.onExit().get(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException stillThere) {
+                process.destroyForcibly();
+                process.onExit().join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ServiceMissingException("interrupted while an old server was stopping", e);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("waiting for process " + process.pid() + " failed", e);
+            }
+        }
     }
 }

@@ -1,12 +1,12 @@
 package dev.refundfence.services;
 
-/** The wait between two looks at a program of another process, which cannot call us when it is ready. */
+/** The delay between two polls of another process. */
 final class Pause {
     private static final int MILLISECONDS = 50;
 
     private Pause() {}
 
-    /** @throws ServiceMissingException if the thread is interrupted: whoever does that no longer wants the service */
+    /** @throws ServiceMissingException if the thread is interrupted */
     static void briefly() {
         try {
             Thread.sleep(MILLISECONDS);

@@ -18,7 +18,7 @@ public final class Ports {
     private static final int END = 32_768;
     private static final int TRIES = 100;
 
-    /** The UDP port of the same number, held until this JVM ends, tells our other JVMs that a port is given away. */
+    /** Holding the UDP port of the same number reserves a TCP port against our other JVMs, until this one ends. */
     private static final List<DatagramSocket> RESERVED = new ArrayList<>();
 
     private Ports() {}
@@ -43,12 +43,12 @@ public final class Ports {
         }
     }
 
-    /** Whether somebody answers there now. */
+    /** Whether a process listens on the port. */
     static boolean isBusy(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
             return true;
-        } catch (IOException nobodyThere) {
+        } catch (IOException refused) {
             return false;
         }
     }

@@ -3,21 +3,21 @@ package dev.refundfence.services;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/**
- * Where the choices made while looking for services are told to a person, one line each. Never gets a password. A stack calls it
- * from several threads.
- */
+/** Receives progress messages for the user, one line each and never a password. Must be thread-safe. */
 @FunctionalInterface
 public interface Progress {
-    /** Tells one line, without its line end. */
+    /** Reports one line, given without a line break. */
     void say(String line);
 
-    /** Tells that a service is up, and how long that took since {@code beganNanos} of {@link System#nanoTime}. The test runner sums these. */
+    /**
+     * Reports that a service is up, with the time since {@code beganNanos} ({@link System#nanoTime}). The test runner sums these
+     * times.
+     */
     default void started(long beganNanos, String line) {
         say(String.format(Locale.ROOT, "%s; started in %.1f s", line, (System.nanoTime() - beganNanos) / 1e9));
     }
 
-    /** Prints each line at once, so that a person sees a slow step while it runs and not after it. */
+    /** Prints and flushes each line, so that a slow step is visible while it runs. */
     static Progress to(PrintStream out) {
         return line -> {
             out.println(line);

@@ -13,14 +13,14 @@ public final class PythonPackages {
     private PythonPackages() {}
 
     /**
-     * The Python that knows exactly these packages, from the cache if they were installed before; empty where there is no Python.
+     * Returns a Python with exactly these packages, cached between runs; empty if Python is not installed.
      *
      * @param name of the folder in the cache
      * @param pinned lines of a requirements file, with hashes; nothing else is installed, so those that they need are among them
      * @throws ServiceMissingException if the installation fails
      */
     public static Optional<Path> python(String name, List<String> pinned) {
-        // Other pins, another folder: pip checks no hash of what is installed already.
+        // The folder depends on the pins, because pip does not check the hashes of installed packages.
         Path folder = Home.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
         Path python = folder.resolve("bin/python");
@@ -29,13 +29,12 @@ public final class PythonPackages {
         }
         return Executables.find("python3").map(found -> {
             install(found, folder, pinned);
-            // Last, so that an installation that broke off is done again.
+            // Written last, so that an interrupted installation is repeated.
             Folders.write(installed, String.join("\n", pinned));
             return python;
         });
     }
 
-    /** Makes the environment and has its pip install what is named. */
     private static void install(Path python3, Path folder, List<String> packages) {
         // Two builds at once must not install into one folder.
         try (FolderLock lock = FolderLock.take(folder.resolveSibling(folder.getFileName() + "-install"))) {

@@ -26,7 +26,7 @@ final class SchemaMaker {
         run(
                 address,
                 List.of(
-                        // Binary: keys of refunds differ when their letters differ, whatever a column forgets to say.
+                        // A binary collation by default, so that operation keys are case-sensitive in every column.
                         "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
                         createUser(access.migrationUser()),
                         password(access.migrationUser(), access.migrationPassword()),
@@ -41,12 +41,12 @@ final class SchemaMaker {
         return "CREATE USER IF NOT EXISTS '" + user + "'@'%' IDENTIFIED BY '" + Randoms.letters(24) + "'";
     }
 
-    /** The user may be there from an earlier run, with a password that nobody kept. */
+    /** Always set, because the user may exist from an earlier run with an unknown password. */
     private static String password(String user, String password) {
         return "ALTER USER '" + user + "'@'%' IDENTIFIED BY '" + password + "'";
     }
 
-    /** Drops what tests left on a server; one that is gone already has nothing left to drop. */
+    /** Drops the schemas and their users. Does nothing if the server is already down. */
     static void dropQuietly(DatabaseAddress address, Collection<String> schemas) {
         for (String schema : schemas) {
             try {
@@ -61,7 +61,7 @@ final class SchemaMaker {
         }
     }
 
-    /** Name and version in the words of people: {@code MySQL 9.7.4}, {@code MariaDB 11.4.5}. */
+    /** Name and version, e.g. {@code MySQL 9.7.4}. */
     static String product(DatabaseAddress address) {
         try (Connection connection = address.connect();
                 Statement statement = connection.createStatement();

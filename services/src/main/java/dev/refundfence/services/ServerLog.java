@@ -3,7 +3,7 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a server's log says about why it does not run. */
+/** Extracts from a server's log why it failed. */
 final class ServerLog {
     private ServerLog() {}
 

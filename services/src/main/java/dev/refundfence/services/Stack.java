@@ -15,8 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Database, Temporal, ledger and application on this machine, each a process of its own. Whatever was started is stopped in the
- * opposite order, by {@link #close}, by Ctrl-C and by the death of this JVM. Thread-safe.
+ * Database, Temporal, ledger and application as local processes. They are stopped in reverse order by {@link #close}, by Ctrl-C or
+ * when this JVM dies. Thread-safe.
  */
 public final class Stack implements AutoCloseable {
     private static final String APPLICATION_ACCESS = "application.access";
@@ -45,10 +45,10 @@ public final class Stack implements AutoCloseable {
             DatabaseServer database, TemporalServer temporal, StackSettings settings, Instance ledger) {}
 
     /**
-     * Starts everything and waits until it is ready; every choice and step is told.
+     * Starts everything and waits until it is ready.
      *
      * @param migrate makes the application's tables; the application is not given the password for that
-     * @throws ServiceMissingException if a part cannot be had or a port is taken; what had been started is stopped again
+     * @throws ServiceMissingException if a service is not available or a port is taken; everything already started is stopped
      */
     public static Stack start(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
@@ -75,7 +75,8 @@ public final class Stack implements AutoCloseable {
                 plan.temporal());
         DatabaseServer database;
         TemporalServer temporal;
-        // Side by side. Closing waits for all, so that after a failure each that started is stopped.
+        // In parallel. Closing the executor waits for all tasks, so that after a failure every started service is
+        // stopped.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var jars = CompletableFuture.runAsync(
                     () -> List.of(Jars.ledger(), Jars.application()).forEach(jar -> Jars.unpack(jar, plan.folder())),
@@ -97,9 +98,9 @@ public final class Stack implements AutoCloseable {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
         StackSettings settings = StackSettings.of(plan, database, temporal);
-        KeptAccess.save(ledgerAccess(plan.folder()), settings.ledgerSchema());
+        LoginFiles.save(ledgerAccess(plan.folder()), settings.ledgerSchema());
         SchemaAccess schema = settings.applicationSchema();
-        KeptAccess.save(
+        LoginFiles.save(
                 plan.folder().resolve(APPLICATION_ACCESS),
                 new SchemaAccess(schema.url(), "", "", schema.user(), schema.password()));
         settings.operators().save(plan.folder());
@@ -114,7 +115,7 @@ public final class Stack implements AutoCloseable {
         return folder.resolve("ledger.access");
     }
 
-    /** Before anything is started: half a stack that ends on a busy port helps nobody. */
+    /** Fails before anything is started. */
     private static void refuseBusyPorts(StackPlan plan) {
         for (StackPort name : StackPort.values()) {
             int port = plan.port(name);
@@ -127,7 +128,7 @@ public final class Stack implements AutoCloseable {
         }
     }
 
-    /** A given address has a port that must be busy. */
+    /** Whether the stack opens this port itself. The port of an external server is expected to be busy. */
     private static boolean isOurs(StackPort name) {
         return switch (name) {
             case DATABASE -> !System.getenv().containsKey("REFUNDS_DB_URL");
@@ -141,20 +142,20 @@ public final class Stack implements AutoCloseable {
         application.start();
     }
 
-    /** The application's process that every stack has; the ledger's webhooks go to this one. */
+    /** The first instance of the application, which receives the ledger's webhooks. */
     public Instance application() {
         return application;
     }
 
-    /** One more process of the application beside the first, on free ports, over the same database, Temporal and ledger; not started yet. */
+    /** Adds an instance of the application on free ports, with the same database, Temporal and ledger. It is not started. */
     public synchronized Instance addApplication() {
-        // The first is number one.
+        // The first instance is number 1.
         Instance another = new Instance(progress, settings.application().another("application-" + (others.size() + 2)));
         others.add(another);
         return another;
     }
 
-    /** Kills the application with SIGKILL, as a crash in the middle of whatever it does; returns when it is gone. */
+    /** Simulates a crash with SIGKILL and waits for the exit. */
     public void killApplication() {
         application.kill();
     }
@@ -174,7 +175,6 @@ public final class Stack implements AutoCloseable {
         return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION_MANAGEMENT);
     }
 
-    /** The ledger's process. */
     public Instance ledger() {
         return ledger;
     }
@@ -184,17 +184,17 @@ public final class Stack implements AutoCloseable {
         return ledger.url();
     }
 
-    /** What the ledger's one client, {@code refunds}, signs its requests with. */
+    /** The signing secret of the ledger's only client, {@code refunds}. */
     public String ledgerSecret() {
         return settings.ledgerSecret();
     }
 
-    /** Who gets to the review desk. */
+    /** The logins for the review API. */
     public StackOperators operators() {
         return settings.operators();
     }
 
-    /** Who may ask for refunds over HTTP. */
+    /** The caller that may request refunds over HTTP. */
     public StackClient client() {
         return settings.client();
     }
@@ -207,17 +207,15 @@ public final class Stack implements AutoCloseable {
         return temporal;
     }
 
-    /** The application's schema. */
     public SchemaAccess applicationSchema() {
         return settings.applicationSchema();
     }
 
-    /** The ledger's schema. */
     public SchemaAccess ledgerSchema() {
         return settings.ledgerSchema();
     }
 
-    /** The addresses a person wants, by what they are, in the order to print them. */
+    /** The addresses to show to the user, by name, in printing order. */
     public Map<String, String> addresses() {
         Map<String, String> addresses = new LinkedHashMap<>();
         addresses.put("application", applicationUrl());
@@ -230,7 +228,7 @@ public final class Stack implements AutoCloseable {
         return addresses;
     }
 
-    /** Applications, ledger, Temporal, database. Harmless the second time. */
+    /** Stops the applications, the ledger, Temporal and the database, in this order. Idempotent. */
     @Override
     public synchronized void close() {
         others.forEach(Instance::stop);
@@ -240,7 +238,7 @@ public final class Stack implements AutoCloseable {
                 && isOurs(StackPort.DATABASE)
                 && plan.temporal() != TemporalPlace.Keeping.FILE_WITH_UI
                 && !closed) {
-            // This database is thrown away, so it must not keep somebody's namespace.
+            // This database is temporary, so it must not remain the owner of an external server's namespace.
             new TemporalProbe(temporal.address(), temporal.namespace()).releaseNamespace(progress);
         }
         closed = true;

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The one order service that a stack knows: whose requests `submit`, `get` and the like sign. Its secret is new with each stack.
+ * The stack's only caller, as which {@code submit}, {@code get} and similar commands sign. Each start generates a new secret.
  *
- * @param scope its name; without a dash, because the application is told of it by an environment variable, which can hold none
- * @param secret what it signs with
+ * @param scope its name; without a dash, because it becomes part of an environment variable's name
+ * @param secret its signing secret
  */
 public record StackClient(String scope, String secret) {
 
@@ -21,7 +21,7 @@ public record StackClient(String scope, String secret) {
     }
 
     void save(Path folder) {
-        KeptAccess.write(folder.resolve("client.access"), List.of(scope, secret));
+        LoginFiles.write(folder.resolve("client.access"), List.of(scope, secret));
     }
 
     /** Without the secret. */

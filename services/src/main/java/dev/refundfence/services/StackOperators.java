@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The two operators of a stack: two, because nobody approves what he proposed. Their secrets are new with each stack. */
+/** The stack's operators. There are two, because a resolution must be approved by a second operator. Each start generates new secrets. */
 public record StackOperators(Operator first, Operator second) {
 
     private static final int SECRET_LETTERS = 40;
@@ -27,7 +27,7 @@ public record StackOperators(Operator first, Operator second) {
                 new Operator("second-operator", Randoms.letters(SECRET_LETTERS)));
     }
 
-    /** What the application is told of them. */
+    /** The environment variables that configure them in the application. */
     Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
         List<Operator> both = List.of(first, second);
@@ -41,13 +41,13 @@ public record StackOperators(Operator first, Operator second) {
         return variables;
     }
 
-    /** Where a running stack keeps them. */
+    /** The file with their names and secrets. */
     public static Path file(Path folder) {
         return folder.resolve("operators.access");
     }
 
     void save(Path folder) {
-        KeptAccess.write(file(folder), List.of(first.name(), first.secret(), second.name(), second.secret()));
+        LoginFiles.write(file(folder), List.of(first.name(), first.secret(), second.name(), second.secret()));
     }
 
     /** Those of the stack that runs there; empty if none does. */

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a stack is to be.
+ * The configuration of a stack.
  *
  * @param folder gets the data, the logs and the state of the stack
  * @param ports one for each name
- * @param temporal what its Temporal server keeps and shows, where we run it
+ * @param temporal storage and UI of its Temporal server, unless that is external
  * @param settings environment variables for the application beyond those that the stack sets
- * @param program what java is to run as the application, a class path and a main class; empty: the packaged one
+ * @param program Java arguments that run the application (class path and main class); empty for the packaged jar
  */
 public record StackPlan(
         Path folder,
@@ -24,14 +24,13 @@ public record StackPlan(
         Map<String, String> settings,
         List<String> program) {
 
-    /** Read by every java that starts. */
+    /** Read by every JVM at start-up. */
     static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
     private static final String SHORT_LIVED = Folders.lines(Home.folder().resolve(".mvn/short-lived.options")).stream()
             .filter(line -> !line.startsWith("#"))
             .collect(Collectors.joining(" "));
 
-    /** Copies: a plan does not change under a running stack. */
     public StackPlan {
         Map<StackPort, Integer> copy = new EnumMap<>(StackPort.class);
         copy.putAll(ports);

@@ -3,7 +3,7 @@ package dev.refundfence.services;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The ports of a stack on the loopback address, and what they are when nobody says otherwise. docker-compose.yml has the same. */
+/** The stack's ports on the loopback address, with the same defaults as docker-compose.yml. */
 public enum StackPort {
     /** Not 3306: many machines have a database of their own there. */
     DATABASE(13306),
@@ -20,7 +20,7 @@ public enum StackPort {
         this.usual = usual;
     }
 
-    /** The port where nothing else is set. */
+    /** The default port. */
     public int usual() {
         return usual;
     }

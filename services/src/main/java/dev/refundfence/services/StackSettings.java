@@ -8,15 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * How the stack's own services are told of each other: by environment variables, the same that docker-compose.yml sets.
+ * The environment variables that connect the stack's services. docker-compose.yml sets the same ones.
  *
  * @param applicationSchema the application's tables
  * @param ledgerSchema the ledger's tables
  * @param application how to run the application
  * @param ledger how to run the ledger
- * @param ledgerSecret what the ledger's client signs with
- * @param operators who gets to the review desk
- * @param client who may ask for refunds over HTTP
+ * @param ledgerSecret the signing secret of the ledger's client
+ * @param operators the logins for the review API
+ * @param client the caller that may request refunds over HTTP
  */
 record StackSettings(
         SchemaAccess applicationSchema,
@@ -34,7 +34,7 @@ record StackSettings(
     private static final Map<String, String> LOOPBACK =
             Map.of("SERVER_ADDRESS", "127.0.0.1", "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
 
-    /** What the application is told of the others. */
+    /** The addresses and secrets that the application needs for the other services. */
     record Peers(
             String temporalAddress, String namespace, String ledgerSecret, String webhookSecret, StackClient client) {}
 
@@ -42,7 +42,7 @@ record StackSettings(
         Map<String, String> given = System.getenv();
         SchemaAccess refunds = refunds(database, given);
         SchemaAccess books = books(database, given);
-        // A new one for each stack: nothing of it has to be kept, for both sides are started by us.
+        // New secrets at each start. They need not be stored, because the stack starts both sides.
         Peers peers = new Peers(
                 temporal.address(),
                 temporal.namespace(),
@@ -69,7 +69,7 @@ record StackSettings(
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
-    /** A database that the environment names is used as it stands: its schema and users are somebody's choice. */
+    /** A schema and users that the environment names are used unchanged. */
     private static SchemaAccess refunds(DatabaseServer database, Map<String, String> given) {
         if (!given.containsKey("REFUNDS_DB_URL") || !given.containsKey("REFUNDS_DB_USER")) {
             return database.createSchema("refunds");
@@ -126,7 +126,7 @@ record StackSettings(
     private static JavaService.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
         Map<String, String> environment = new HashMap<>(ledgerVariables(plan, schema, peers));
         environment.putAll(LOOPBACK);
-        // The only one of the application's settings that is about java and not about refunds.
+        // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
         return new JavaService.Recipe(
                 "ledger",
@@ -138,7 +138,7 @@ record StackSettings(
                 plan.folder().resolve("ledger.log"));
     }
 
-    /** The ledger migrates its own schema and has one user; a stack on a developer's machine may ask it for faults. */
+    /** The ledger migrates its own schema with its only user. The profile dev enables fault injection. */
     static Map<String, String> ledgerVariables(StackPlan plan, SchemaAccess schema, Peers peers) {
         return Map.of(
                 "LEDGER_DB_URL",

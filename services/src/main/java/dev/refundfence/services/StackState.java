@@ -19,11 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What is known of a stack that runs by itself: the process that owns it, and where its parts answer.
+ * The owner process and the addresses of a stack that runs in the background. The command line's {@code LocalStack} reads the same
+ * file.
  *
  * @param pid the owner; ending it ends the stack
- * @param startedAt when the owner started, as this machine counts: process ids are used again, so both must agree
- * @param addresses where the parts answer, as {@link Stack#addresses} gives them
+ * @param startedAt the owner's start time in a platform-specific unit, to detect a reused process id
+ * @param addresses as {@link Stack#addresses} gives them
  */
 public record StackState(long pid, long startedAt, Map<String, String> addresses) {
     private static final String FILE = "stack.properties";
@@ -32,7 +33,6 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
 
     private static final Duration STOP = Duration.ofMinutes(2);
 
-    /** Copies, and keeps the order. */
     public StackState {
         addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
     }
@@ -52,7 +52,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         return read(folder.resolve(FILE)).filter(state -> state.owner().isPresent());
     }
 
-    /** Writes it where {@link #running} looks. Replaced in one step: a reader never sees half of it. */
+    /** Atomically writes the file that {@link #running} reads. */
     public void save(Path folder) {
         Properties properties = new Properties();
         properties.setProperty("pid", "" + pid);
@@ -72,7 +72,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         }
     }
 
-    /** Asks the owner to stop everything and waits for its end, two minutes at most; false when it still lives then. */
+    /** Sends SIGTERM to the owner and waits up to two minutes. Returns false if it is still alive. */
     public boolean stop(Path folder) {
         Optional<ProcessHandle> owner = owner();
         try {
@@ -99,7 +99,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> startOf(process) == startedAt);
     }
 
-    /** On Linux in ticks since the machine started: the JDK makes a time of them, which moves when somebody sets the clock. */
+    /** On Linux in ticks since boot, because the JDK's start time shifts when the clock is set. */
     private static long startOf(ProcessHandle process) {
         try {
             String about = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));

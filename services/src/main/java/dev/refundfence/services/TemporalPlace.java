@@ -3,15 +3,15 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 
 /**
- * Where a Temporal server of ours lives.
+ * The folder, ports and storage of a Temporal server that we start.
  *
  * @param folder gets its log, and its database if it is kept
  * @param port on the loopback address; 0 takes a free one
  * @param uiPort of the web UI; 0 takes a free one
- * @param keeping what a run leaves behind and what it shows
+ * @param keeping whether workflows are persisted, and whether there is a UI
  */
 public record TemporalPlace(Path folder, int port, int uiPort, Keeping keeping) {
-    /** Kept in a file costs two to three times the time of a workflow in memory. */
+    /** A workflow takes two to three times as long with a file as in memory. */
     public enum Keeping {
         /** A file: workflows survive a restart. With the UI. */
         FILE_WITH_UI,

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Asks a Temporal server without TLS whether it is ready, and tells it our search attributes. */
+/** Administrative requests to a Temporal server without TLS. */
 final class TemporalProbe {
     private final String address;
     private final String namespace;
@@ -45,7 +45,7 @@ final class TemporalProbe {
         }
     }
 
-    /** Lets another database use the namespace. A failure is told, not thrown. */
+    /** Lets another database use the namespace. A failure is reported, not thrown. */
     void releaseNamespace(Progress progress) {
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
@@ -106,7 +106,8 @@ final class TemporalProbe {
                     .contains(e.getStatus().getCode())) {
                 throw new ServiceMissingException(
                         "Temporal at " + address + " does not take the search attribute " + name + ": " + e.getStatus()
-                                + ". Let somebody who may run: temporal operator search-attribute create --name " + name
+                                + ". Ask an administrator to run: temporal operator search-attribute create --name "
+                                + name
                                 + " --type " + type,
                         e);
             }

@@ -12,8 +12,8 @@ final class TemporalProcess {
     private static final String NAMESPACE = "default";
 
     /**
-     * What the local server is told beyond its defaults. Without the first each step of a workflow waits 50 ms; fairness is off unless asked
-     * for; with one partition a rate limit is kept evenly.
+     * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. Fairness is off by default. With one
+     * partition, a rate limit is applied evenly.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** The order in which a Temporal server is looked for, and what is said on the way. */
+/** Tries the possible sources of a Temporal server in order, and reports the choice. */
 final class TemporalSearch {
     private TemporalSearch() {}
 
@@ -34,7 +34,7 @@ final class TemporalSearch {
         return server;
     }
 
-    /** A given address that does not answer is an error and not passed over: somebody meant that server and no other. */
+    /** The server at {@code TEMPORAL_ADDRESS}, if set. If it is unreachable this throws, and no other source is tried. */
     static Optional<TemporalServer> given(Progress progress, Map<String, String> environment) {
         String address = environment.getOrDefault("TEMPORAL_ADDRESS", "");
         if (address.isBlank()) {
@@ -44,7 +44,7 @@ final class TemporalSearch {
         progress.say("temporal: " + address + ", namespace " + namespace + ", given by TEMPORAL_ADDRESS");
         if (environment.keySet().stream()
                 .anyMatch(name -> name.startsWith("TEMPORAL_TLS") || name.equals("TEMPORAL_API_KEY"))) {
-            // A server behind TLS belongs to people who register search attributes themselves.
+            // The probe does not support TLS, so an administrator must register the search attributes.
             progress.say("temporal: its namespace must know the search attributes " + TemporalServer.SEARCH_ATTRIBUTES);
             return Optional.of(new TemporalServer(address, namespace, null, () -> {}));
         }
@@ -58,17 +58,17 @@ final class TemporalSearch {
         return Optional.of(new TemporalServer(address, namespace, environment.get("TEMPORAL_UI_URL"), () -> {}));
     }
 
-    private static Optional<TemporalServer> run(Progress progress, TemporalPlace place, Path program, String whence) {
+    private static Optional<TemporalServer> run(Progress progress, TemporalPlace place, Path program, String source) {
         try {
             long began = System.nanoTime();
             TemporalServer server = TemporalProcess.start(program, place);
             progress.started(
                     began,
-                    "temporal: at " + server.address() + ", " + whence
+                    "temporal: at " + server.address() + ", " + source
                             + server.uiUrl().map(url -> ", UI " + url).orElse(", without UI"));
             return Optional.of(server);
         } catch (ServiceMissingException e) {
-            progress.say("temporal: passed over " + program + ": " + e.getMessage());
+            progress.say("temporal: skipped " + program + ": " + e.getMessage());
             return Optional.empty();
         }
     }
@@ -77,11 +77,11 @@ final class TemporalSearch {
         try {
             Optional<Path> program = CondaForge.TEMPORAL.program(progress);
             if (program.isEmpty()) {
-                progress.say("temporal: passed over conda-forge: " + CondaForge.NO_INSTALLER);
+                progress.say("temporal: skipped conda-forge: " + CondaForge.NO_INSTALLER);
             }
             return program;
         } catch (ServiceMissingException e) {
-            progress.say("temporal: passed over conda-forge: " + e.getMessage());
+            progress.say("temporal: skipped conda-forge: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A Temporal server that is there, ours or another's, with the search attributes of refunds known to it. Thread-safe. */
+/** A running Temporal server, started by us or external, that has the refund search attributes. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
     /** Name and type of each search attribute; the same as in the workflow contract, which a test compares. */
     public static final Map<String, String> SEARCH_ATTRIBUTES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
@@ -44,11 +44,10 @@ public final class TemporalServer implements AutoCloseable {
     }
 
     /**
-     * The first that is there: the address in {@code TEMPORAL_ADDRESS}, a {@code temporal} on the PATH, conda-forge's,
-     * the test server inside this JVM. Each choice, and why an earlier one was
-     * passed over, is one line.
+     * Uses the first that is available: the address in {@code TEMPORAL_ADDRESS}, a {@code temporal} on the PATH, conda-forge's, the
+     * test server inside this JVM. The choice and each failure are reported to {@code progress}.
      *
-     * @throws ServiceMissingException if the address is given and nobody answers there
+     * @throws ServiceMissingException if the address is given and unreachable
      */
     public static TemporalServer find(Progress progress, TemporalPlace place) {
         return TemporalSearch.find(progress, place);
@@ -84,7 +83,7 @@ public final class TemporalServer implements AutoCloseable {
         return Optional.ofNullable(uiUrl);
     }
 
-    /** Stops the server if we started it. Harmless the second time. */
+    /** Stops the server if we started it. Idempotent. */
     @Override
     public void close() {
         AtExit.remove(close);

@@ -13,7 +13,10 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 
-/** Stands in for the ledger and the application: it is ready at once, prints what it was told, and says when it is stopped. */
+/**
+ * A stand-in for the ledger and the application. It is ready at once, and prints its environment, its arguments and when it is
+ * stopped.
+ */
 public final class FakeService {
     private FakeService() {}
 
@@ -34,7 +37,7 @@ public final class FakeService {
         server.start();
     }
 
-    /** As Spring Boot's jars do when they are asked. */
+    /** Imitates Spring Boot's {@code extract} tool. */
     private static void unpack(Path jar, Path folder) throws IOException {
         Files.copy(jar, Files.createDirectories(folder).resolve(jar.getFileName()));
     }

@@ -5,6 +5,7 @@ import dev.refundfence.app.cli.call.RefusedException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
@@ -80,7 +81,7 @@ public final class Main implements Runnable {
         // @FILE is a request body for the call command, not a file of arguments.
         line.setExpandAtFiles(false);
         // Its --key=value settings look like options.
-        line.getSubcommands().get("serve").setUnmatchedOptionsArePositionalParams(true);
+        Objects.requireNonNull(line.getSubcommands().get("serve")).setUnmatchedOptionsArePositionalParams(true);
         return line;
     }
 

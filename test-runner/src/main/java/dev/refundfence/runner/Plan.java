@@ -35,7 +35,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
             "-ea",
             "-Xmx1g",
             "--enable-native-access=ALL-UNNAMED",
-            // Else each answer of a stand-in on the JDK's HTTP server waits 40 ms for an acknowledgement.
+            // Otherwise each response of the JDK's HTTP server waits 40 ms for a TCP acknowledgement.
             "-Dsun.net.httpserver.nodelay=true");
 
     /**
@@ -45,32 +45,34 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
      * @throws IllegalArgumentException with what is wrong and what is allowed
      */
     static Plan of(List<String> arguments, String day) {
-        List<String> options =
-                arguments.stream().filter(word -> word.matches("-[DX].+")).toList();
-        List<String> words =
-                arguments.stream().filter(word -> !options.contains(word)).toList();
-        if (words.isEmpty()) {
+        List<String> options = arguments.stream()
+                .filter(argument -> argument.matches("-[DX].+"))
+                .toList();
+        List<String> operands = arguments.stream()
+                .filter(argument -> !options.contains(argument))
+                .toList();
+        if (operands.isEmpty()) {
             return new Plan(ORDINARY, List.of(), day.isEmpty() ? List.of() : ofDay(day), true, options);
         }
-        if (words.equals(List.of("--fast"))) {
+        if (operands.equals(List.of("--fast"))) {
             return new Plan("!long & !service", List.of(), List.of(), false, options);
         }
-        if (words.equals(List.of("--all"))) {
+        if (operands.equals(List.of("--all"))) {
             return new Plan(ORDINARY, List.of(), List.of(LongRun.values()), false, options);
         }
-        if (words.size() > 1 && words.getFirst().matches("--all|--daily")) {
+        if (operands.size() > 1 && operands.getFirst().matches("--all|--daily")) {
             List<LongRun> parts =
-                    words.stream().skip(1).distinct().map(Plan::part).toList();
-            return new Plan("", List.of(), parts, words.getFirst().equals("--daily"), options);
+                    operands.stream().skip(1).distinct().map(Plan::part).toList();
+            return new Plan("", List.of(), parts, operands.getFirst().equals("--daily"), options);
         }
-        if (!words.stream().allMatch(word -> word.matches("[\\w*]+(#[\\w*]+)?"))) {
+        if (!operands.stream().allMatch(argument -> argument.matches("[\\w*]+(#[\\w*]+)?"))) {
             throw new IllegalArgumentException(
-                    "test does not take " + String.join(" ", words) + "; see ./refunds test --help");
+                    "test does not take " + String.join(" ", operands) + "; see ./refunds test --help");
         }
-        // Whoever names a method means it, even a long one.
+        // A test that is named with its method runs even if it is long.
         return new Plan(
-                words.stream().allMatch(word -> word.contains("#")) ? "any() | none()" : ORDINARY,
-                words,
+                operands.stream().allMatch(argument -> argument.contains("#")) ? "any() | none()" : ORDINARY,
+                operands,
                 List.of(),
                 false,
                 options);
@@ -117,7 +119,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
         for (LongRun part : longRuns) {
             List<String> extra = new ArrayList<>(daily ? part.dailySizes : List.of(NO_LIMIT));
             if (part == LongRun.MODEL) {
-                // Minutes in the same few loops.
+                // The model search spends minutes in a few loops, so the optimising compiler pays off.
                 extra.add("-XX:TieredStopAtLevel=4");
             }
             stages.add(forks(home, part.tag() + "-", part.tag() + (daily ? " & !full-size-only" : ""), extra));

@@ -22,7 +22,7 @@ final class TestRun {
     // More than two cores can serve at once, because tests often wait. A fork with its services needs up to 3 GB.
     private static final int FORKS_AT_ONCE = 5;
 
-    // As the module services reports each start.
+    // The format of Progress.started in the module services.
     private static final Pattern SERVICE_START = Pattern.compile("started in (\\d+\\.\\d) s");
 
     private final Path home;
@@ -71,7 +71,7 @@ final class TestRun {
         printTimes(buildSeconds, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - started));
         of(Kind.SKIPPED).forEach(test -> out.println("skipped: " + test.name() + ": " + test.reason()));
         of(Kind.FAILED).forEach(test -> out.println("failed: " + test.name() + ": " + test.reason()));
-        // The last line is what people and machines read.
+        // Scripts and CI read the last line.
         out.println(of(Kind.PASSED).size() + " passed, " + of(Kind.FAILED).size() + " failed, "
                 + of(Kind.SKIPPED).size() + " skipped");
         return of(Kind.FAILED).isEmpty();

@@ -11,20 +11,20 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Gives each request a way to close its connection without an answer, as a proxy does that dies at the wrong moment. */
+/** Lets a request close its connection without a response, like a proxy that crashes. */
 @Component
 @Profile({"dev", "test"})
 class CuttableConnections implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
-    /** The request attribute that holds the scissors: a {@link Runnable}. */
+    /** The request attribute with the {@link Runnable} that closes the connection. */
     static final String CUT = CuttableConnections.class.getName() + ".cut";
 
     @Override
     public void customize(TomcatServletWebServerFactory factory) {
-        factory.addEngineValves(new Scissors());
+        factory.addEngineValves(new CuttingValve());
     }
 
-    private static final class Scissors extends ValveBase {
+    private static final class CuttingValve extends ValveBase {
 
         @Override
         public void invoke(Request request, Response response) throws IOException, ServletException {
@@ -32,7 +32,7 @@ class CuttableConnections implements WebServerFactoryCustomizer<TomcatServletWeb
             getNext().invoke(request, response);
         }
 
-        /** Suspended, the response swallows what is written later; then the connection closes before a byte of it is sent. */
+        /** Suspending discards later output, so the connection closes before any byte is sent. */
         private static void cut(Response response) {
             response.setSuspended(true);
             response.getCoyoteResponse().action(ActionCode.CLOSE_NOW, null);

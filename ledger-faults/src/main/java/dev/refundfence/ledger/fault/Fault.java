@@ -6,26 +6,26 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
-/** One fault of a plan, with the count of what it did. Safe for use by many threads. */
+/** One fault of a plan, and how often it was injected. Thread-safe. */
 final class Fault {
 
     private final FaultKind kind;
-    private final Aim aim;
+    private final Moment moment;
+    private final Choice choice;
     private final FaultBody written;
     private final long seed;
-    // How often each name was asked about: the dice of a name do not hang on what other threads do meanwhile.
-    private final Map<String, Integer> thrown = new HashMap<>();
+    // Draws per request name, so that the random choice does not depend on the order of concurrent requests.
+    private final Map<String, Integer> draws = new HashMap<>();
     private long seen;
     private long struck;
 
-    /** When it strikes, and whom. */
-    record Aim(Moment moment, Choice choice) {}
-
     /** {@code seed}: of this fault alone. */
-    Fault(FaultKind kind, Aim aim, FaultBody written, long seed) {
+    Fault(FaultKind kind, Moment moment, Choice choice, FaultBody written, long seed) {
         this.kind = kind;
-        this.aim = aim;
+        this.moment = moment;
+        this.choice = choice;
         this.written = written;
         this.seed = seed;
     }
@@ -35,15 +35,15 @@ final class Fault {
     }
 
     Moment moment() {
-        return aim.moment();
+        return moment;
     }
 
-    /** What was said of it, with the range checked. */
+    /** The fault as it was configured, already validated. */
     FaultBody written() {
         return written;
     }
 
-    /** How long; 0 where nothing was said. */
+    /** The duration in milliseconds; 0 if not given. */
     long ms() {
         return Objects.requireNonNullElse(written.ms, 0L);
     }
@@ -52,7 +52,7 @@ final class Fault {
         return Objects.requireNonNullElse(written.retryAfterS, 1L);
     }
 
-    /** By how much an amount is told wrong. */
+    /** The error added to a reported amount, in minor units. */
     long byMinor() {
         return Objects.requireNonNullElse(written.byMinor, 1L);
     }
@@ -66,27 +66,58 @@ final class Fault {
         return struck;
     }
 
-    /** Whether it strikes now. Asked once per request: it counts. */
-    synchronized boolean strikes(Asked asked) {
+    /** Whether to inject it into this request. Call once per request, because it counts. */
+    synchronized boolean applies(Target target) {
         boolean over = written.times != null && struck >= written.times;
-        if (over || !isChosen(asked)) {
+        if (over || !isChosen(target)) {
             return false;
         }
         struck++;
         return true;
     }
 
-    private boolean isChosen(Asked asked) {
-        return switch (aim.choice()) {
-            case Choice.OfKey named -> named.key().equals(asked.key());
-            case Choice.OfDebit named -> named.refTx().equals(asked.refTx());
-            case Choice.Chance chance -> dice(asked.name()) < chance.probability();
-            case Choice.EveryNth every -> !asked.replay() && ++seen % every.n() == 0;
+    private boolean isChosen(Target target) {
+        return switch (choice) {
+            case Choice.OfKey named -> named.key().equals(target.key());
+            case Choice.OfDebit named -> named.refTx().equals(target.refTx());
+            case Choice.Chance chance -> draw(target.name()) < chance.probability();
+            case Choice.EveryNth every -> !target.replay() && ++seen % every.n() == 0;
         };
     }
 
-    private double dice(String name) {
-        int times = thrown.merge(name, 1, Integer::sum);
+    private double draw(String name) {
+        int times = draws.merge(name, 1, Integer::sum);
         return new SplittableRandom(seed * 31 + (name + "/" + times).hashCode()).nextDouble();
+    }
+
+    /** Selects the requests that a fault applies to. */
+    sealed interface Choice {
+
+        /** Those of one key. */
+        record OfKey(String key) implements Choice {}
+
+        /** Those that name one debit. */
+        record OfDebit(String refTx) implements Choice {}
+
+        /** Each with this probability, above 0 and at most 1. */
+        record Chance(double probability) implements Choice {}
+
+        /** Every n-th request; replays are neither counted nor affected. */
+        record EveryNth(long n) implements Choice {}
+    }
+
+    /**
+     * The properties of a request that decide whether a fault applies to it.
+     *
+     * @param key the refund's; null in a list
+     * @param refTx the debit that it names, or whose refunds are listed; null in the look-up of a debit
+     * @param replay whether it repeats an earlier request, so that nothing is executed
+     */
+    record Target(@Nullable String key, @Nullable String refTx, boolean replay) {
+
+        /** Seeds the random choice for this request. */
+        String name() {
+            return key + "/" + refTx;
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.fault;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
-/** One fault as it is written; null where a field was left out, which is why this is no record: those want every field. */
+/** The JSON of one fault; omitted fields are null. Not a record, because the strict reader requires all fields of a record. */
 final class FaultBody {
 
     @JsonProperty("do")

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which the ledger can be as bad as a real provider. What each does to its caller is told in {@code docs/ledger.md}. */
+/** The faults that can be injected. {@code docs/ledger.md} describes each. */
 enum FaultKind {
     CUT_REPLY(Moment.REPLY, Moment.LOOK_UP),
     DELAY_AFTER(Moment.REPLY, Moment.LOOK_UP),
@@ -24,25 +24,25 @@ enum FaultKind {
     BOUNCE(Moment.EXECUTED, null),
     FORGET_KEY(Moment.EXECUTED, null);
 
-    /** When a fault strikes. */
+    /** The point in a request at which a fault is injected. */
     enum Moment {
-        /** A refund was asked for, and nothing is done yet. */
+        /** A refund request has arrived and nothing is executed yet. */
         REQUEST,
-        /** As before, and its key is new. */
+        /** As {@link #REQUEST}, but only for a new key. */
         EXECUTION,
         /** A refund was executed by this request. */
         EXECUTED,
-        /** A refund's answer is there, stored or new, and no byte of it is sent. */
+        /** The reply to a refund request, new or replayed, is ready but not sent. */
         REPLY,
-        /** What that answer says. */
+        /** The content of that reply. */
         REPLY_TEXT,
-        /** A look-up's answer is there, and no byte of it is sent. */
+        /** The reply to a look-up is ready but not sent. */
         LOOK_UP,
-        /** What that answer says of one refund; a list speaks of several. */
+        /** The content of that reply, once for each refund in it. */
         LOOK_UP_TEXT
     }
 
-    /** What can be said of some faults only. */
+    /** The fields that only some faults accept. */
     enum Field {
         MS,
         END,
@@ -75,12 +75,12 @@ enum FaultKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** When it strikes a refund. */
+    /** When it is injected into a refund request. */
     Moment moment() {
         return moment;
     }
 
-    /** When it strikes a look-up; empty for never. */
+    /** When it is injected into a look-up; empty if it cannot be. */
     Optional<Moment> inLookUps() {
         return Optional.ofNullable(inLookUps);
     }
@@ -94,7 +94,7 @@ enum FaultKind {
         };
     }
 
-    /** Whether it must be said how long. Where {@code ms} may be left out, the fault has an end without it. */
+    /** Whether {@code ms} is required. */
     boolean needsMs() {
         return switch (this) {
             case DELAY_BEFORE, DELAY_AFTER, BOUNCE -> true;

@@ -1,10 +1,14 @@
 package dev.refundfence.ledger.fault;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.StartRefused;
+import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,13 +18,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Which faults there are now. The plan lives in memory: a restart goes back to the configured one. Safe for use by many threads. */
+/** The active faults. They are kept in memory, so a restart returns to the configured plan. Thread-safe. */
 @Component
 @Profile({"dev", "test"})
 class FaultPlan {
@@ -28,11 +33,11 @@ class FaultPlan {
     private static final Logger LOG = LoggerFactory.getLogger(FaultPlan.class);
     private static final int MAX_FAULTS = 100;
 
-    private final Hidden hidden;
+    private final HiddenRefunds hidden;
     private volatile Plan now;
 
-    /** {@code configured}: a plan as it would be sent; empty for none. */
-    FaultPlan(@Value("${ledger.faults.plan:}") String configured, Hidden hidden) {
+    /** Starts with the {@code configured} plan, in JSON; blank for none. */
+    FaultPlan(@Value("${ledger.faults.plan:}") String configured, HiddenRefunds hidden) {
         this.hidden = hidden;
         now = new Plan(0, List.of(), new CountDownLatch(1));
         if (!configured.isBlank()) {
@@ -44,24 +49,24 @@ class FaultPlan {
         }
     }
 
-    /** {@code over}: nobody waits any longer than the plan stands. */
+    /** {@code over} is released when the plan is replaced, which ends its delays. */
     private record Plan(long seed, List<Fault> faults, CountDownLatch over) {}
 
     /**
-     * The plan as it is told.
+     * The plan in a response.
      *
-     * @param seed of the dice; the same plan with the same seed strikes the same requests
+     * @param seed of the random choices; the same plan and seed affect the same requests
      */
     record Shown(long seed, List<ShownFault> faults) {}
 
     /**
      * One of its faults.
      *
-     * @param struck how often it struck under this plan
+     * @param struck how often it was injected under this plan
      */
     record ShownFault(@JsonUnwrapped FaultBody fault, long struck) {}
 
-    /** Puts a plan in the place of the one before, and begins to count anew. */
+    /** Replaces the plan and resets the counts. */
     Shown replace(PlanBody body) {
         if (body.faults.size() > MAX_FAULTS) {
             throw new ProblemException(
@@ -70,7 +75,7 @@ class FaultPlan {
         long seed = Objects.requireNonNullElseGet(
                 body.seed, () -> ThreadLocalRandom.current().nextLong(1_000_000));
         List<Fault> faults = IntStream.range(0, body.faults.size())
-                .mapToObj(i -> new WrittenFault(body.faults.get(i), "faults[" + i + "]").read(seed * MAX_FAULTS + i))
+                .mapToObj(i -> new FaultParser(body.faults.get(i), "faults[" + i + "]").read(seed * MAX_FAULTS + i))
                 .toList();
         Plan before = now;
         now = new Plan(seed, faults, new CountDownLatch(1));
@@ -89,18 +94,33 @@ class FaultPlan {
                         .toList());
     }
 
-    /** Those that strike now, in the plan's order; each is counted when it is reached, for one before it may end the request. */
-    Stream<Fault> striking(Moment moment, Asked asked) {
-        return now.faults().stream().filter(fault -> fault.moment() == moment).filter(fault -> fault.strikes(asked));
+    /** The faults to inject now, in the plan's order. They are counted lazily, because an earlier one may end the request. */
+    Stream<Fault> toInject(Moment moment, Target target) {
+        return now.faults().stream().filter(fault -> fault.moment() == moment).filter(fault -> fault.applies(target));
     }
 
-    /** Waits so long as the fault says, or until its plan ends. No lock and no connection of the database is held in it. */
+    /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
     void pause(Fault fault) {
         Plan plan = now;
-        // A request can meet the faults of a plan that ended under it, and the one that stands would not end their
-        // delay.
+        // The fault may be from a plan that was just replaced. The current plan's latch would not end its delay.
         if (plan.faults().contains(fault)) {
-            Pause.until(() -> plan.over().await(fault.ms(), TimeUnit.MILLISECONDS));
+            try {
+                var unused = plan.over().await(fault.ms(), TimeUnit.MILLISECONDS);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
         }
+    }
+
+    /** The JSON of a plan. */
+    static final class PlanBody {
+
+        @JsonProperty
+        @Nullable
+        Long seed;
+
+        @JsonProperty
+        @JsonSetter(nulls = Nulls.FAIL, contentNulls = Nulls.FAIL)
+        List<FaultBody> faults = List.of();
     }
 }

@@ -9,6 +9,7 @@ import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.Changed;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.EntryKey;
+import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Sets faults and tells what really moved. In any other profile than {@code dev} and {@code test} it does not exist. */
+/** Sets faults and reports which money really moved. Exists only in the profiles {@code dev} and {@code test}. */
 @RestController
 @Profile({"dev", "test"})
 @RequestMapping("/ledger/_faults")
@@ -42,10 +43,10 @@ class FaultsController implements WebMvcConfigurer {
     record Movements(List<MovedMoney.Total> items) {}
 
     /**
-     * What became of a refund that was told to turn.
+     * The result of a forced status change.
      *
-     * @param made whether it turned
-     * @param answer how it stands now
+     * @param made whether the status changed
+     * @param answer the refund afterwards
      */
     record Turned(boolean made, Answer answer) {}
 
@@ -90,4 +91,13 @@ class FaultsController implements WebMvcConfigurer {
                         RequestProblem.NOT_FOUND, "the client " + body.scope() + " has no refund " + body.txId());
         };
     }
+
+    /**
+     * A request to change a refund's status now.
+     *
+     * @param scope its client
+     * @param txId its key
+     * @param turn {@code ok} or {@code failed} for one that is pending, {@code bounce} for one that is booked
+     */
+    record TurnBody(String scope, String txId, String turn) {}
 }

@@ -5,25 +5,33 @@ import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.Executions;
 import dev.refundfence.ledger.book.Order;
+import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
-/** Faults before a refund is executed. It is asked with no transaction open, so that a delay holds up nobody else. */
+/** Injects faults before a refund is executed. No transaction is open, so a delay blocks no other request. */
 @Component
 @Profile({"dev", "test"})
 class FaultyExecutions implements Executions {
 
     private final FaultPlan plan;
     private final Book book;
-    private final Mischief mischief;
+    private final HiddenRefunds hidden;
+    private final WebhookFaults webhookFaults;
+    private final ForgottenKeys forgotten;
 
-    FaultyExecutions(FaultPlan plan, Book book, Mischief mischief) {
+    FaultyExecutions(
+            FaultPlan plan, Book book, HiddenRefunds hidden, WebhookFaults webhookFaults, ForgottenKeys forgotten) {
         this.plan = plan;
         this.book = book;
-        this.mischief = mischief;
+        this.hidden = hidden;
+        this.webhookFaults = webhookFaults;
+        this.forgotten = forgotten;
     }
 
     @Override
@@ -33,34 +41,55 @@ class FaultyExecutions implements Executions {
 
     private Execution of(Order.Refund refund) {
         EntryKey key = refund.key();
-        mischief.forgotten().letGo(key);
-        Asked asked = new Asked(key.txId(), refund.refTx(), book.find(key).isPresent());
-        plan.striking(Moment.REQUEST, asked).forEach(this::meet);
-        Optional<Fault> pending = asked.replay() ? Optional.empty() : prepared(key.txId(), asked);
-        new InHand(key, pending).keep();
+        forgotten.expireIfDue(key);
+        Target target = new Target(key.txId(), refund.refTx(), book.find(key).isPresent());
+        plan.toInject(Moment.REQUEST, target).forEach(this::inject);
+        Optional<Fault> pending = target.replay() ? Optional.empty() : prepare(key.txId(), target);
+        new CurrentRefund(key, pending).keep();
         return pending.isPresent() ? Execution.PENDING : Execution.AT_ONCE;
     }
 
-    private void meet(Fault fault) {
+    private void inject(Fault fault) {
         switch (fault.kind()) {
             case DELAY_BEFORE -> plan.pause(fault);
-            case ANSWER_429 -> throw FaultAnswer.tooMany(fault.retryAfterSeconds());
-            default -> throw new IllegalStateException("strikes no request: " + fault.kind());
+            case ANSWER_429 -> throw InjectedResponse.tooMany(fault.retryAfterSeconds());
+            default -> throw new IllegalStateException("not a request fault: " + fault.kind());
         }
     }
 
-    /** The fault that lets the refund be pending, if one does. */
-    private Optional<Fault> prepared(String key, Asked asked) {
-        List<Fault> struck = plan.striking(Moment.EXECUTION, asked).toList();
+    /** Applies the faults for a new key. Returns the one that makes the refund pending, if any. */
+    private Optional<Fault> prepare(String key, Target target) {
+        List<Fault> struck = plan.toInject(Moment.EXECUTION, target).toList();
         for (Fault fault : struck) {
             switch (fault.kind()) {
-                case HIDE -> mischief.hidden().hide(key, fault.written().ms);
+                case HIDE -> hidden.hide(key, fault.written().ms);
                 case PEND -> {}
                 case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER ->
-                    mischief.telling().choose(key, fault.kind());
-                default -> throw new IllegalStateException("strikes no execution: " + fault.kind());
+                    webhookFaults.choose(key, fault.kind());
+                default -> throw new IllegalStateException("not an execution fault: " + fault.kind());
             }
         }
         return struck.stream().filter(fault -> fault.kind() == FaultKind.PEND).findFirst();
+    }
+
+    /**
+     * The refund of the current request, kept as a request attribute because the reply does not name the client.
+     *
+     * @param pending the fault that keeps it pending, if one does
+     */
+    record CurrentRefund(EntryKey refund, Optional<Fault> pending) {
+
+        private static final String ATTRIBUTE = CurrentRefund.class.getName();
+
+        void keep() {
+            RequestContextHolder.currentRequestAttributes()
+                    .setAttribute(ATTRIBUTE, this, RequestAttributes.SCOPE_REQUEST);
+        }
+
+        /** Empty unless the current request is a refund request. */
+        static Optional<CurrentRefund> current() {
+            return Optional.ofNullable((CurrentRefund) RequestContextHolder.currentRequestAttributes()
+                    .getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST));
+        }
     }
 }

@@ -4,7 +4,9 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.Answer;
 import dev.refundfence.ledger.book.Status;
+import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.fault.FaultyExecutions.CurrentRefund;
 import dev.refundfence.ledger.http.Page;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -22,20 +24,28 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
-/**
- * Faults after the work. It stands between the answer and its first byte: what was asked is booked and committed by then, no connection
- * of the database is held, and the production code knows nothing of it.
- */
+/** Injects faults just before the reply is written. By then the request is committed and no database connection is held. */
 @RestControllerAdvice
 @Profile({"dev", "test"})
 class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private final FaultPlan plan;
-    private final Mischief mischief;
+    private final HiddenRefunds hidden;
+    private final WebhookFaults webhookFaults;
+    private final ForgottenKeys forgotten;
+    private final DelayedChanges later;
 
-    FaultyReplies(FaultPlan plan, Mischief mischief) {
+    FaultyReplies(
+            FaultPlan plan,
+            HiddenRefunds hidden,
+            WebhookFaults webhookFaults,
+            ForgottenKeys forgotten,
+            DelayedChanges later) {
         this.plan = plan;
-        this.mischief = mischief;
+        this.hidden = hidden;
+        this.webhookFaults = webhookFaults;
+        this.forgotten = forgotten;
+        this.later = later;
     }
 
     @Override
@@ -51,59 +61,58 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        HttpServletRequest asked = ((ServletServerHttpRequest) request).getServletRequest();
+        HttpServletRequest http = ((ServletServerHttpRequest) request).getServletRequest();
         return switch (body) {
-            case Page page -> looked(page, asked);
-            case Answer answer when !asked.getMethod().equals("POST") -> looked(answer, asked);
+            case Page page -> onLookUp(page, http);
+            case Answer answer when !http.getMethod().equals("POST") -> onLookUp(answer, http);
             case Answer answer -> {
-                Optional<InHand> refund = InHand.current();
-                yield refund.isEmpty() ? answer : replied(answer, refund.get(), asked);
+                Optional<CurrentRefund> refund = CurrentRefund.current();
+                yield refund.isEmpty() ? answer : onRefundReply(answer, refund.get(), http);
             }
             case null, default -> body;
         };
     }
 
-    private Answer replied(Answer answer, InHand refund, HttpServletRequest request) {
-        Asked asked = new Asked(answer.txId(), answer.refTx(), answer.replayed());
+    private Answer onRefundReply(Answer answer, CurrentRefund refund, HttpServletRequest request) {
+        Target target = new Target(answer.txId(), answer.refTx(), answer.replayed());
         if (!answer.replayed()) {
-            executed(answer, refund, asked);
+            onExecuted(answer, refund, target);
         }
-        mischief.telling().awaitArrival(answer.txId());
-        meet(Moment.REPLY, asked, request);
-        return told(answer, Moment.REPLY_TEXT, asked);
+        webhookFaults.awaitArrival(answer.txId());
+        inject(Moment.REPLY, target, request);
+        return withWrongAmount(answer, Moment.REPLY_TEXT, target);
     }
 
-    private void executed(Answer answer, InHand refund, Asked asked) {
+    private void onExecuted(Answer answer, CurrentRefund refund, Target target) {
         Optional<Fault> ends = refund.pending()
                 .filter(pending -> answer.status() == Status.PENDING)
-                // Without a time it stays so until somebody ends it.
+                // Without a duration it stays pending until POST /ledger/_faults/turns ends it.
                 .filter(pending -> pending.written().ms != null);
-        ends.ifPresent(pending -> mischief.later()
-                .after(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
-        plan.striking(Moment.EXECUTED, asked).forEach(fault -> {
+        ends.ifPresent(pending ->
+                later.after(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
+        plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
             switch (fault.kind()) {
-                case BOUNCE ->
-                    mischief.later().after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
-                case FORGET_KEY -> mischief.forgotten().forget(refund.refund(), fault.written().ms);
-                default -> throw new IllegalStateException("strikes nothing executed: " + fault.kind());
+                case BOUNCE -> later.after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                case FORGET_KEY -> forgotten.forget(refund.refund(), fault.written().ms);
+                default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind());
             }
         });
     }
 
-    private Answer looked(Answer answer, HttpServletRequest request) {
-        if (mischief.hidden().hides(answer.txId())) {
+    private Answer onLookUp(Answer answer, HttpServletRequest request) {
+        if (hidden.hides(answer.txId())) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
         }
-        Asked asked = new Asked(answer.txId(), answer.refTx(), true);
-        meet(Moment.LOOK_UP, asked, request);
-        return told(answer, Moment.LOOK_UP_TEXT, asked);
+        Target target = new Target(answer.txId(), answer.refTx(), true);
+        inject(Moment.LOOK_UP, target, request);
+        return withWrongAmount(answer, Moment.LOOK_UP_TEXT, target);
     }
 
-    private Page looked(Page page, HttpServletRequest request) {
-        meet(Moment.LOOK_UP, new Asked(null, debit(request), true), request);
+    private Page onLookUp(Page page, HttpServletRequest request) {
+        inject(Moment.LOOK_UP, new Target(null, debit(request), true), request);
         List<Answer> items = page.items().stream()
-                .filter(item -> !mischief.hidden().hides(item.txId()))
-                .map(item -> told(item, Moment.LOOK_UP_TEXT, new Asked(item.txId(), item.refTx(), true)))
+                .filter(item -> !hidden.hides(item.txId()))
+                .map(item -> withWrongAmount(item, Moment.LOOK_UP_TEXT, new Target(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());
     }
@@ -114,22 +123,22 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 : null;
     }
 
-    private void meet(Moment moment, Asked asked, HttpServletRequest request) {
-        plan.striking(moment, asked).forEach(fault -> {
+    private void inject(Moment moment, Target target, HttpServletRequest request) {
+        plan.toInject(moment, target).forEach(fault -> {
             switch (fault.kind()) {
                 case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT)).run();
                 case DELAY_AFTER -> plan.pause(fault);
-                case ANSWER_429 -> throw FaultAnswer.tooMany(fault.retryAfterSeconds());
-                case ANSWER_500 -> throw FaultAnswer.internalError();
-                case ANSWER_502 -> throw FaultAnswer.badGateway();
-                default -> throw new IllegalStateException("strikes no answer: " + fault.kind());
+                case ANSWER_429 -> throw InjectedResponse.tooMany(fault.retryAfterSeconds());
+                case ANSWER_500 -> throw InjectedResponse.internalError();
+                case ANSWER_502 -> throw InjectedResponse.badGateway();
+                default -> throw new IllegalStateException("not a reply fault: " + fault.kind());
             }
         });
     }
 
-    private Answer told(Answer answer, Moment moment, Asked asked) {
-        // Only an amount can be told wrong, so that all that strike add up.
-        long by = plan.striking(moment, asked).mapToLong(Fault::byMinor).sum();
+    private Answer withWrongAmount(Answer answer, Moment moment, Target target) {
+        // Only wrong_amount changes the content, so the errors add up.
+        long by = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
         return by == 0
                 ? answer
                 : new Answer(

@@ -20,8 +20,8 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * Keys that the ledger does not remember any more, as providers do whose keys live for a day. The entry stays in the books under a name
- * that nobody asks for, so that both movements are counted and the sums stay right.
+ * Simulates idempotency keys that expire. The entry stays in the books under a generated key, so that both movements are counted and
+ * the sums stay right.
  */
 @Component
 @Profile({"dev", "test"})
@@ -39,18 +39,19 @@ class ForgottenKeys {
         this.clock = clock;
     }
 
-    /** {@code ms}: after which it is forgotten; null for at once. */
+    /** Expires the key after {@code ms} milliseconds; at once if null. */
     void forget(EntryKey key, @Nullable Long ms) {
         from.put(key, clock.instant().plus(Duration.ofMillis(ms == null ? 0 : ms)));
     }
 
     /**
-     * Moves the entry aside if its time has come, so that the next request with its key executes. A pending one stays until it has ended:
-     * whoever ends it names it by its key.
+     * Renames the entry if its key has expired, so that the next request with that key is executed. A pending entry keeps its key
+     * until it ends, because it is ended by key.
      */
-    void letGo(EntryKey key) {
+    void expireIfDue(EntryKey key) {
         Instant forgotten = from.get(key);
-        // Of several requests at once one does it: a second one would move aside what the first has just booked anew.
+        // Only one of several concurrent requests may rename: a second would rename the entry that the first has just
+        // booked.
         if (forgotten == null || forgotten.isAfter(clock.instant()) || !from.remove(key, forgotten)) {
             return;
         }
@@ -73,10 +74,10 @@ class ForgottenKeys {
                 == 1;
     }
 
-    /** The entries that stand or stood under this key. */
+    /** Matches the entries that have or had this key. */
     static Condition everUnder(String key) {
         String prefix = prefix(key);
-        // By length as well: a key may hold a colon, and then begin like another one's name.
+        // The length is checked too, because a key with a colon can be a prefix of another key's generated name.
         Condition aside = WALLET_TX
                 .TX_ID
                 .startsWith(prefix)
@@ -84,7 +85,7 @@ class ForgottenKeys {
         return WALLET_TX.TX_ID.eq(key).or(aside);
     }
 
-    /** Fits its column beside the random part; of a long key, what is cut off still tells it from others. */
+    /** Short enough to fit the column with a UUID appended. A long key is shortened and made unique by its hash. */
     private static String prefix(String key) {
         String name = key.length() <= MAX_KEY
                 ? key

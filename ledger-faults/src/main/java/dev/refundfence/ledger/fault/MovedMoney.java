@@ -15,8 +15,8 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * What really moved, whatever was answered: from the entries themselves, those of forgotten keys too. A refund that bounced counts twice,
- * there and back.
+ * Sums the money that really moved from the entries, including those of expired keys. A returned refund counts twice: once as paid,
+ * once as returned.
  */
 @Component
 @Profile({"dev", "test"})
@@ -46,7 +46,7 @@ class MovedMoney {
     /**
      * The totals over all clients.
      *
-     * @param key of one entry, as it stands or stood; null for all
+     * @param key the current or former key of one entry; null for all
      * @param refTx the debit whose refunds are meant; null for all entries
      */
     List<Total> totals(@Nullable String key, @Nullable String refTx) {

@@ -1,4 +1,4 @@
-/** Faults on request, in the profiles {@code dev} and {@code test} only: the ledger as bad as real providers. */
+/** Fault injection for the ledger, active only in the profiles {@code dev} and {@code test}. */
 @NullMarked
 package dev.refundfence.ledger.fault;
 

@@ -26,7 +26,7 @@ class CutRepliesTest {
 
     private static TestLedger ledger;
 
-    private Misled misled;
+    private FaultClient client;
 
     @BeforeAll
     static void start() {
@@ -40,15 +40,15 @@ class CutRepliesTest {
 
     @BeforeEach
     void no_faults() {
-        misled = Misled.by(ledger);
+        client = FaultClient.by(ledger);
     }
 
     @Test
     void cut_reply_sends_no_byte_though_the_money_moved() throws IOException {
-        misled.plan("{'do':'cut_reply','for_key':'refund-1','times':1}");
+        client.plan("{'do':'cut_reply','for_key':'refund-1','times':1}");
         assertThat(rawRefund("refund-1")).isEmpty();
-        assertThat(misled.balance()).isEqualTo(600);
-        assertThat(misled.status("refund-1")).isEqualTo("OK");
+        assertThat(client.balance()).isEqualTo(600);
+        assertThat(client.status("refund-1")).isEqualTo("OK");
     }
 
     @Test
@@ -58,16 +58,16 @@ class CutRepliesTest {
 
     @Test
     void reply_is_cut_once_and_the_same_request_is_then_answered_as_a_replay() {
-        misled.plan("{'do':'cut_reply','for_key':'refund-1','times':1}");
-        assertThatThrownBy(() -> misled.refund("refund-1")).isInstanceOf(UncheckedIOException.class);
-        assertThat(misled.refund("refund-1").body().path("replayed").asBoolean())
+        client.plan("{'do':'cut_reply','for_key':'refund-1','times':1}");
+        assertThatThrownBy(() -> client.refund("refund-1")).isInstanceOf(UncheckedIOException.class);
+        assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isTrue();
-        assertThat(misled.balance()).isEqualTo(600);
+        assertThat(client.balance()).isEqualTo(600);
     }
 
     @Test
     void every_third_executed_refund_loses_its_reply_and_replays_do_not_count() {
-        misled.plan("{'do':'cut_reply','every':3}");
+        client.plan("{'do':'cut_reply','every':3}");
         List<Integer> cut = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
             if (isCut("refund-" + i)) {
@@ -76,27 +76,27 @@ class CutRepliesTest {
             assertThat(isCut("refund-" + i)).isFalse();
         }
         assertThat(cut).containsExactly(3);
-        assertThat(misled.struck()).isEqualTo(1);
+        assertThat(client.struck()).isEqualTo(1);
     }
 
     @Test
     void plan_without_faults_turns_it_off() {
-        misled.plan("{'do':'cut_reply','every':1}");
+        client.plan("{'do':'cut_reply','every':1}");
         assertThat(isCut("refund-1")).isTrue();
-        misled.plan("");
+        client.plan("");
         assertThat(isCut("refund-2")).isFalse();
     }
 
     @Test
     void requests_that_are_refused_are_not_cut() {
-        misled.plan("{'do':'cut_reply','every':1}");
-        assertThat(misled.caller().refund("refund-1", "pay-1", 0).code()).isEqualTo("amount_invalid");
-        assertThat(misled.struck()).isZero();
+        client.plan("{'do':'cut_reply','every':1}");
+        assertThat(client.caller().refund("refund-1", "pay-1", 0).code()).isEqualTo("amount_invalid");
+        assertThat(client.struck()).isZero();
     }
 
     private boolean isCut(String key) {
         try {
-            assertThat(misled.refund(key).status()).isEqualTo(200);
+            assertThat(client.refund(key).status()).isEqualTo(200);
             return false;
         } catch (UncheckedIOException cut) {
             return true;
@@ -104,7 +104,7 @@ class CutRepliesTest {
     }
 
     private String headers(String key, String body) {
-        return misled
+        return client
                 .caller()
                 .signature("POST", "/ledger/v1/refunds", key, body.getBytes(StandardCharsets.US_ASCII))
                 .entrySet()

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.StartRefused;
+import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How plans are read, and whom they strike. */
+/** How plans are validated, and which requests their faults affect. */
 class FaultPlanTest {
 
     @ParameterizedTest
@@ -86,7 +88,7 @@ class FaultPlanTest {
     void same_key_has_a_new_chance_each_time() {
         FaultPlan plan = plan("{'seed':7,'faults':[{'do':'answer_500','probability':0.5}]}");
         long struck = IntStream.range(0, 100)
-                .filter(i -> strikes(plan, new Asked("refund-1", "pay-1", true)))
+                .filter(i -> applies(plan, new Target("refund-1", "pay-1", true)))
                 .count();
         assertThat(struck).isBetween(30L, 70L);
     }
@@ -103,16 +105,16 @@ class FaultPlanTest {
         FaultPlan plan = plan("{'seed':" + seed + ",'faults':[{'do':'answer_500','probability':0.3}]}");
         return IntStream.of(order)
                 .mapToObj(i -> "refund-" + i)
-                .filter(key -> strikes(plan, new Asked(key, "pay-1", false)))
+                .filter(key -> applies(plan, new Target(key, "pay-1", false)))
                 .toList();
     }
 
-    private static boolean strikes(FaultPlan plan, Asked asked) {
-        return plan.striking(Moment.REPLY, asked).findAny().isPresent();
+    private static boolean applies(FaultPlan plan, Target asked) {
+        return plan.toInject(Moment.REPLY, asked).findAny().isPresent();
     }
 
     private static FaultPlan configured(String plan) {
-        return new FaultPlan(plan, new Hidden(Clock.systemUTC()));
+        return new FaultPlan(plan, new HiddenRefunds(Clock.systemUTC()));
     }
 
     private static FaultPlan plan(String json) {

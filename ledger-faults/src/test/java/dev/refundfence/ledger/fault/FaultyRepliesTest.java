@@ -25,11 +25,11 @@ class FaultyRepliesTest {
 
     private static TestLedger ledger;
 
-    private Misled misled;
+    private FaultClient client;
 
     @BeforeAll
     static void start() {
-        // One connection: whoever keeps it in a delay keeps everybody waiting.
+        // With one connection, a delay that held it would block every other request.
         ledger = TestLedger.start(
                 DatabaseServer.shared().freshSchema(),
                 "--spring.profiles.active=dev",
@@ -43,139 +43,138 @@ class FaultyRepliesTest {
 
     @BeforeEach
     void no_faults() {
-        misled = Misled.by(ledger);
+        client = FaultClient.by(ledger);
     }
 
     @Test
     void answer_500_comes_after_the_money_moved_and_so_often_as_was_said() {
-        misled.plan("{'do':'answer_500','for_key':'refund-1','times':2}");
-        assertThat(misled.refund("refund-1").status()).isEqualTo(500);
-        assertThat(misled.refund("refund-1").code()).isEqualTo("fault_on_request");
-        assertThat(misled.refund("refund-1").body().path("replayed").asBoolean())
+        client.plan("{'do':'answer_500','for_key':'refund-1','times':2}");
+        assertThat(client.refund("refund-1").status()).isEqualTo(500);
+        assertThat(client.refund("refund-1").code()).isEqualTo("fault_on_request");
+        assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isTrue();
-        assertThat(misled.balance()).isEqualTo(600);
-        assertThat(misled.struck()).isEqualTo(2);
+        assertThat(client.balance()).isEqualTo(600);
+        assertThat(client.struck()).isEqualTo(2);
     }
 
     @Test
     void answer_502_is_a_page_for_people() {
-        misled.plan("{'do':'answer_502','for_ref_tx':'pay-1'}");
-        Reply reply = misled.refund("refund-1");
+        client.plan("{'do':'answer_502','for_ref_tx':'pay-1'}");
+        Reply reply = client.refund("refund-1");
         assertThat(reply.status()).isEqualTo(502);
         assertThat(reply.type()).startsWith("text/html");
         assertThat(reply.raw().body()).startsWith("<html>");
-        assertThat(misled.status("refund-1")).isEqualTo("OK");
+        assertThat(client.status("refund-1")).isEqualTo("OK");
     }
 
     @Test
     void answer_429_says_when_to_come_again_and_executes_nothing() {
-        misled.plan("{'do':'answer_429','for_key':'refund-1','times':1,'retry_after_s':3}");
-        Reply reply = misled.refund("refund-1");
+        client.plan("{'do':'answer_429','for_key':'refund-1','times':1,'retry_after_s':3}");
+        Reply reply = client.refund("refund-1");
         assertThat(reply.status()).isEqualTo(429);
         assertThat(reply.raw().headers().firstValue("Retry-After")).contains("3");
-        assertThat(misled.lookUp("refund-1").status()).isEqualTo(404);
-        assertThat(misled.refund("refund-1").text("status")).isEqualTo("OK");
+        assertThat(client.lookUp("refund-1").status()).isEqualTo(404);
+        assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
     }
 
     @Test
     void wrong_amount_is_told_and_not_booked() {
-        misled.plan("{'do':'wrong_amount','for_key':'refund-1','by_minor':-1}");
-        Reply reply = misled.refund("refund-1");
+        client.plan("{'do':'wrong_amount','for_key':'refund-1','by_minor':-1}");
+        Reply reply = client.refund("refund-1");
         assertThat(reply.number("amount_minor")).isEqualTo(99);
         assertThat(reply.number("refunded_minor")).isEqualTo(99);
-        assertThat(misled.balance()).isEqualTo(600);
-        assertThat(misled.lookUp("refund-1").number("amount_minor")).isEqualTo(100);
+        assertThat(client.balance()).isEqualTo(600);
+        assertThat(client.lookUp("refund-1").number("amount_minor")).isEqualTo(100);
     }
 
     @Test
     void delay_before_is_waited_out_before_anything_is_booked_and_holds_up_nobody() {
-        misled.plan("{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}");
+        client.plan("{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}");
         CompletableFuture<Reply> slow = inDelay("refund-1");
-        assertThat(misled.refund("refund-2").text("status")).isEqualTo("OK");
-        assertThat(misled.lookUp("refund-1").status()).isEqualTo(404);
+        assertThat(client.refund("refund-2").text("status")).isEqualTo("OK");
+        assertThat(client.lookUp("refund-1").status()).isEqualTo(404);
         assertEndsWithThePlan(slow);
     }
 
     @Test
     void delay_after_is_waited_out_after_the_commit_and_holds_up_nobody() {
-        misled.plan("{'do':'delay_after','for_key':'refund-1','ms':" + LONG + "}");
+        client.plan("{'do':'delay_after','for_key':'refund-1','ms':" + LONG + "}");
         CompletableFuture<Reply> slow = inDelay("refund-1");
-        assertThat(misled.status("refund-1")).isEqualTo("OK");
-        assertThat(misled.refund("refund-2").text("status")).isEqualTo("OK");
+        assertThat(client.status("refund-1")).isEqualTo("OK");
+        assertThat(client.refund("refund-2").text("status")).isEqualTo("OK");
         assertEndsWithThePlan(slow);
     }
 
     @Test
     void second_delay_of_a_plan_that_is_over_is_not_begun() {
         String delay = "{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}";
-        misled.plan(delay + "," + delay);
+        client.plan(delay + "," + delay);
         CompletableFuture<Reply> slow = inDelay("refund-1");
-        misled.plan("");
+        client.plan("");
         assertThat(slow).succeedsWithin(Duration.ofSeconds(30));
     }
 
     @Test
     void delay_ends() {
-        misled.plan("{'do':'delay_before','every':1,'ms':1},{'do':'delay_after','every':1,'ms':1}");
-        assertThat(misled.refund("refund-1").text("status")).isEqualTo("OK");
-        assertThat(misled.struck()).isEqualTo(1);
+        client.plan("{'do':'delay_before','every':1,'ms':1},{'do':'delay_after','every':1,'ms':1}");
+        assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
+        assertThat(client.struck()).isEqualTo(1);
     }
 
     @Test
     void hidden_refund_is_in_no_look_up_until_the_plan_ends() {
-        misled.plan("{'do':'hide','for_key':'refund-1'}");
-        assertThat(misled.refund("refund-1").text("status")).isEqualTo("OK");
-        misled.refund("refund-2");
-        assertThat(misled.lookUp("refund-1").code()).isEqualTo("not_found");
+        client.plan("{'do':'hide','for_key':'refund-1'}");
+        assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
+        client.refund("refund-2");
+        assertThat(client.lookUp("refund-1").code()).isEqualTo("not_found");
         assertThat(list().body().path("items")).hasSize(1);
-        assertThat(misled.refund("refund-1").body().path("replayed").asBoolean())
+        assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isTrue();
-        misled.plan("");
-        assertThat(misled.status("refund-1")).isEqualTo("OK");
+        client.plan("");
+        assertThat(client.status("refund-1")).isEqualTo("OK");
         assertThat(list().body().path("items")).hasSize(2);
     }
 
     @Test
     void hidden_refund_is_not_betrayed_by_a_look_up_for_its_headers() {
-        misled.plan("{'do':'hide','for_key':'refund-1'}");
-        misled.refund("refund-1");
+        client.plan("{'do':'hide','for_key':'refund-1'}");
+        client.refund("refund-1");
         String path = "/ledger/v1/transactions/refund-1";
-        assertThat(Caller.send(misled.caller().signed("HEAD", path, null, "")).status())
+        assertThat(Caller.send(client.caller().signed("HEAD", path, null, "")).status())
                 .isEqualTo(404);
     }
 
     @Test
     void look_ups_have_faults_of_their_own() {
-        misled.refund("refund-1");
-        misled.plan("{'do':'answer_500','on':'look_up','for_key':'refund-1','times':1},"
+        client.refund("refund-1");
+        client.plan("{'do':'answer_500','on':'look_up','for_key':'refund-1','times':1},"
                 + "{'do':'answer_429','on':'look_up','for_key':'refund-1','times':1}");
-        assertThat(misled.refund("refund-1").status()).isEqualTo(200);
-        assertThat(misled.lookUp("refund-1").status()).isEqualTo(500);
-        assertThat(misled.lookUp("refund-1").status()).isEqualTo(429);
-        assertThat(misled.status("refund-1")).isEqualTo("OK");
-        misled.plan("{'do':'cut_reply','on':'look_up','for_ref_tx':'pay-1','times':1}");
-        // Java's client heard nothing, and so asked by itself once more what may be asked twice, with the same
-        // signature.
+        assertThat(client.refund("refund-1").status()).isEqualTo(200);
+        assertThat(client.lookUp("refund-1").status()).isEqualTo(500);
+        assertThat(client.lookUp("refund-1").status()).isEqualTo(429);
+        assertThat(client.status("refund-1")).isEqualTo("OK");
+        client.plan("{'do':'cut_reply','on':'look_up','for_ref_tx':'pay-1','times':1}");
+        // Java's client retries a GET once, with the same signature, when it gets no response.
         assertThat(list().code()).isEqualTo("replayed_request");
-        assertThat(misled.struck()).isEqualTo(1);
+        assertThat(client.struck()).isEqualTo(1);
     }
 
     @Test
     void look_ups_tell_wrong_amounts_one_by_one_and_in_a_list() {
-        misled.refund("refund-1");
-        misled.refund("refund-2");
-        misled.plan("{'do':'wrong_amount','on':'look_up','for_key':'refund-2'}");
-        assertThat(misled.lookUp("refund-1").number("amount_minor")).isEqualTo(100);
-        assertThat(misled.lookUp("refund-2").number("amount_minor")).isEqualTo(101);
+        client.refund("refund-1");
+        client.refund("refund-2");
+        client.plan("{'do':'wrong_amount','on':'look_up','for_key':'refund-2'}");
+        assertThat(client.lookUp("refund-1").number("amount_minor")).isEqualTo(100);
+        assertThat(client.lookUp("refund-2").number("amount_minor")).isEqualTo(101);
         assertThat(list().body().path("items").findValues("amount_minor").toString())
                 .isEqualTo("[100, 101]");
     }
 
     @Test
     void faults_of_one_request_follow_each_other_and_one_that_ends_it_is_the_last() {
-        misled.plan("{'do':'answer_500','for_key':'refund-1'},{'do':'answer_502','for_key':'refund-1'}");
-        assertThat(misled.refund("refund-1").status()).isEqualTo(500);
-        assertThat(misled.caller()
+        client.plan("{'do':'answer_500','for_key':'refund-1'},{'do':'answer_502','for_key':'refund-1'}");
+        assertThat(client.refund("refund-1").status()).isEqualTo(500);
+        assertThat(client.caller()
                         .get("/ledger/_faults")
                         .body()
                         .path("faults")
@@ -186,26 +185,26 @@ class FaultyRepliesTest {
 
     @Test
     void debits_and_settlements_have_no_faults() {
-        misled.plan("{'do':'answer_500','every':1},{'do':'answer_429','probability':1}");
-        assertThat(misled.caller().debit("pay-2", 10).status()).isEqualTo(200);
-        assertThat(misled.caller().settle("settle-2", "pay-2").status()).isEqualTo(200);
+        client.plan("{'do':'answer_500','every':1},{'do':'answer_429','probability':1}");
+        assertThat(client.caller().debit("pay-2", 10).status()).isEqualTo(200);
+        assertThat(client.caller().settle("settle-2", "pay-2").status()).isEqualTo(200);
     }
 
     private void assertEndsWithThePlan(CompletableFuture<Reply> slow) {
         assertThat(slow).isNotDone();
-        misled.plan("");
+        client.plan("");
         assertThat(slow.join().text("status")).isEqualTo("OK");
     }
 
     private Reply list() {
-        return misled.caller().get("/ledger/v1/debits/pay-1/refunds");
+        return client.caller().get("/ledger/v1/debits/pay-1/refunds");
     }
 
     /** Returns when the delay has begun. */
     private CompletableFuture<Reply> inDelay(String key) {
         CompletableFuture<Reply> slow =
-                CompletableFuture.supplyAsync(() -> misled.refund(key), Thread::startVirtualThread);
-        while (misled.struck() == 0) {
+                CompletableFuture.supplyAsync(() -> client.refund(key), Thread::startVirtualThread);
+        while (client.struck() == 0) {
             assertThat(slow).isNotDone();
             Thread.onSpinWait();
         }

@@ -10,47 +10,47 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stands before the real courier, and sends the webhooks of some refunds in another manner. */
+/** Wraps the real webhook sender, and drops, repeats or delays the webhooks of chosen refunds. */
 @Component
 @Primary
 @Profile({"dev", "test"})
-class FaultyCourier implements WebhookSender {
+class FaultyWebhookSender implements WebhookSender {
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private final WebhookSender real;
-    private final Telling telling;
+    private final WebhookFaults webhookFaults;
 
-    FaultyCourier(@Qualifier("webhookSender") WebhookSender real, Telling telling) {
+    FaultyWebhookSender(@Qualifier("webhookSender") WebhookSender real, WebhookFaults webhookFaults) {
         this.real = real;
-        this.telling = telling;
+        this.webhookFaults = webhookFaults;
     }
 
     @Override
     public Tried send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
-        Tried tried = send(webhook, event, telling.manner(key));
+        Tried tried = send(webhook, event, webhookFaults.fault(key));
         if (tried instanceof Arrived) {
-            telling.arrived(key);
+            webhookFaults.arrived(key);
         }
         return tried;
     }
 
-    private Tried send(Webhook webhook, DueEvent event, Optional<FaultKind> manner) {
-        if (manner.isEmpty()) {
+    private Tried send(Webhook webhook, DueEvent event, Optional<FaultKind> fault) {
+        if (fault.isEmpty()) {
             return real.send(webhook, event);
         }
-        return switch (manner.get()) {
-            // Lost on the way, and nobody knows.
+        return switch (fault.get()) {
+            // Reported as delivered, so it is never retried.
             case WEBHOOK_NEVER -> new Arrived();
             case WEBHOOK_TWICE -> {
                 Tried once = real.send(webhook, event);
                 yield once instanceof Arrived ? real.send(webhook, event) : once;
             }
-            // What is booked meanwhile is told before it.
+            // Failing the first try lets later events overtake this one.
             case WEBHOOK_LATE ->
                 event.tries() == 1 ? new Failed("held back by a fault on request") : real.send(webhook, event);
-            default -> throw new IllegalStateException("no manner of sending webhooks: " + manner.get());
+            default -> throw new IllegalStateException("not a webhook fault: " + fault.get());
         };
     }
 }

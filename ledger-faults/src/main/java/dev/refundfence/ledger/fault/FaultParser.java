@@ -3,6 +3,7 @@ package dev.refundfence.ledger.fault;
 import dev.refundfence.http.Names;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.ledger.fault.Fault.Choice;
 import dev.refundfence.ledger.fault.FaultKind.Field;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.ArrayList;
@@ -11,8 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One fault as it is written, being checked: a plan that is not understood must not look like one that strikes nothing. */
-final class WrittenFault {
+/** Validates one fault of a plan, so that a mistake is refused instead of silently injecting nothing. */
+final class FaultParser {
 
     private static final long MAX_MS = 3_600_000;
     private static final long MAX_RETRY_AFTER_S = 3_600;
@@ -22,14 +23,14 @@ final class WrittenFault {
     private final FaultBody body;
     private final String name;
 
-    /** {@code name}: where it stands in the plan. */
-    WrittenFault(FaultBody body, String name) {
+    /** {@code name} is the fault's path in the plan, for error messages. */
+    FaultParser(FaultBody body, String name) {
         this.body = body;
         this.name = name;
     }
 
     /**
-     * @param seed of this fault's dice
+     * @param seed of this fault's random choices
      * @throws ProblemException that names the field and what it must be
      */
     Fault read(long seed) {
@@ -45,7 +46,7 @@ final class WrittenFault {
         if (body.end != null && !ENDS.contains(body.end)) {
             throw wrong("end", "ok or failed");
         }
-        return new Fault(kind, new Fault.Aim(moment, choice), body, seed);
+        return new Fault(kind, moment, choice, body, seed);
     }
 
     private Moment moment(FaultKind kind) {

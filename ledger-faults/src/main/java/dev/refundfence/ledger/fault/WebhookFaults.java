@@ -9,25 +9,25 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** In which manner the webhooks of a refund are sent, where it is not the usual one. Safe for use by many threads. */
+/** The webhook faults of individual refunds. Thread-safe. */
 @Component
 @Profile({"dev", "test"})
-class Telling {
+class WebhookFaults {
 
-    private final Map<String, FaultKind> manners = new ConcurrentHashMap<>();
+    private final Map<String, FaultKind> faults = new ConcurrentHashMap<>();
     private final Map<String, CountDownLatch> awaited = new ConcurrentHashMap<>();
 
-    /** Said before the refund is booked: its event may be on its way as soon as that is committed. */
-    void choose(String key, FaultKind manner) {
-        if (manner == FaultKind.WEBHOOK_FIRST) {
+    /** Call before the refund is booked, because its event may be sent as soon as that commits. */
+    void choose(String key, FaultKind fault) {
+        if (fault == FaultKind.WEBHOOK_FIRST) {
             awaited.put(key, new CountDownLatch(1));
         } else {
-            manners.put(key, manner);
+            faults.put(key, fault);
         }
     }
 
-    Optional<FaultKind> manner(String key) {
-        return Optional.ofNullable(manners.get(key));
+    Optional<FaultKind> fault(String key) {
+        return Optional.ofNullable(faults.get(key));
     }
 
     void arrived(String key) {
@@ -37,12 +37,16 @@ class Telling {
         }
     }
 
-    /** Returns when the webhook of this refund has arrived, if somebody wanted it first; or when it could have been tried. */
+    /** For {@code webhook_first}, waits until the refund's webhook is delivered, at most as long as one try may take. */
     void awaitArrival(String key) {
         CountDownLatch waiting = awaited.get(key);
         if (waiting != null) {
-            Pause.until(() -> waiting.await(WebhookSender.AT_MOST.toMillis(), TimeUnit.MILLISECONDS));
-            // Not before: who arrives meanwhile must find it.
+            try {
+                var unused = waiting.await(WebhookSender.AT_MOST.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+            // Removed only now, so that a delivery during the wait finds it.
             awaited.remove(key, waiting);
         }
     }

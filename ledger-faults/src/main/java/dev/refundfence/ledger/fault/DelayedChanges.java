@@ -17,40 +17,43 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Refunds that end or bounce after a while. A restart loses the appointments; {@code POST /ledger/_faults/turns} makes up for them. */
+/**
+ * Ends or returns refunds after a delay. A restart loses the schedule; {@code POST /ledger/_faults/turns} makes the same changes by
+ * hand.
+ */
 @Component
 @Profile({"dev", "test"})
-class LaterTurns implements DisposableBean {
+class DelayedChanges implements DisposableBean {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LaterTurns.class);
-    private static final long AGAIN_MILLIS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(DelayedChanges.class);
+    private static final long RETRY_MILLIS = 1_000;
 
-    private final ScheduledExecutorService clockwork = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("later-turns").daemon().factory());
     private final Book book;
 
-    LaterTurns(Book book) {
+    DelayedChanges(Book book) {
         this.book = book;
     }
 
     void after(long millis, EntryKey refund, Function<Book, Changed> turn) {
-        // What it would throw is logged where it happens, so that nobody needs to ask the future.
-        Future<?> unused = clockwork.schedule(() -> take(refund, turn), millis, TimeUnit.MILLISECONDS);
+        // The task logs its own failures, so the future is not needed.
+        Future<?> unused = scheduler.schedule(() -> take(refund, turn), millis, TimeUnit.MILLISECONDS);
     }
 
     private void take(EntryKey refund, Function<Book, Changed> turn) {
         try {
-            LOG.info("{} later: {}", refund, turn.apply(book));
+            LOG.info("delayed change of {}: {}", refund, turn.apply(book));
         } catch (Busy | DatabaseFailedException | CommitUnknownException away) {
-            LOG.warn("{} later, tried again: {}", refund, away.getMessage());
-            after(AGAIN_MILLIS, refund, turn);
+            LOG.warn("delayed change of {} will be retried: {}", refund, away.getMessage());
+            after(RETRY_MILLIS, refund, turn);
         } catch (RuntimeException unplanned) {
-            LOG.error("{} never", refund, unplanned);
+            LOG.error("delayed change of {} failed", refund, unplanned);
         }
     }
 
     @Override
     public void destroy() {
-        clockwork.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -6,14 +6,14 @@ import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.ledger.http.Caller.Reply;
 
-/** A caller of a ledger that has faults, with a wallet of 1000 of which 500 are paid under {@code pay-1}. */
-record Misled(Caller caller) {
+/** A client of a ledger with fault injection. Its wallet had 1000, of which 500 are debited under {@code pay-1}. */
+record FaultClient(Caller caller) {
 
-    static Misled by(TestLedger ledger) {
-        Misled misled = new Misled(Caller.withWallet(ledger, 1000));
-        misled.plan("");
-        misled.caller.debit("pay-1", 500);
-        return misled;
+    static FaultClient by(TestLedger ledger) {
+        FaultClient client = new FaultClient(Caller.withWallet(ledger, 1000));
+        client.plan("");
+        client.caller.debit("pay-1", 500);
+        return client;
     }
 
     /** {@code faults}: JSON objects with commas between, quoted by apostrophes. */

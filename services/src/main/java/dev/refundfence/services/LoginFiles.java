@@ -8,9 +8,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
-/** A schema's access in a file that only its owner can read, for commands that look into a running stack. */
-final class KeptAccess {
-    private KeptAccess() {}
+/** Files with logins that only their owner can read. The command line's {@code LocalStack} depends on their format. */
+final class LoginFiles {
+    private LoginFiles() {}
 
     static void save(Path file, SchemaAccess access) {
         write(
@@ -23,11 +23,10 @@ final class KeptAccess {
                         access.password()));
     }
 
-    /** Lines that nobody else may read. */
     static void write(Path file, List<String> lines) {
         try {
             Files.deleteIfExists(file);
-            // Closed to others before there is anything to read.
+            // The permissions are set before the content is written.
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Refunds that look-ups do not find for a while. Safe for use by many threads. */
+/** Refunds that look-ups temporarily do not find. Thread-safe. */
 @Component
 @Profile({"dev", "test"})
-class Hidden {
+class HiddenRefunds {
 
     private final Map<String, Instant> until = new ConcurrentHashMap<>();
     private final Clock clock;
 
-    Hidden(Clock clock) {
+    HiddenRefunds(Clock clock) {
         this.clock = clock;
     }
 
-    /** {@code ms}: null for as long as the plan stands. */
+    /** Hides the refund for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
         until.put(key, ms == null ? Instant.MAX : clock.instant().plus(Duration.ofMillis(ms)));
     }

@@ -9,60 +9,60 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One thing that the provider does wrong in the demonstration.
+ * One kind of provider failure in the demo.
  *
- * @param faults as the ledger takes them ({@code docs/ledger.md}, "Faults on request"); more than one strike together
- * @param what it is, for people
+ * @param faults as the ledger takes them ({@code docs/ledger.md}, "Faults on request"); several are injected together
+ * @param what its description in the report
  * @param then what becomes of the refund
  */
-record Trouble(List<Map<String, Object>> faults, String what, String then) {
+record Scenario(List<Map<String, Object>> faults, String what, String then) {
 
     private static final String LOOKED_UP = "looked up, not sent again";
 
-    // Longer than we wait for an answer.
+    // Longer than the application's read time-out.
     private static final int TOO_LATE_MILLIS = 4_000;
     private static final int HIDDEN_MILLIS = 8_000;
     private static final int AT_ONCE_MILLIS = 1;
-    // After its answer, and before the others are done.
+    // After the reply, and before the other refunds are closed.
     private static final int SOON_MILLIS = 5_000;
 
-    private Trouble(Map<String, Object> fault, String what, String then) {
+    private Scenario(Map<String, Object> fault, String what, String then) {
         this(List.of(fault), what, then);
     }
 
-    /** Far more than any real provider does wrong. {@code payments}: of which some are chosen for what is to happen once. */
-    static List<Trouble> programme(List<RefundOrder> orders, List<PaidOrder> payments) {
-        List<Trouble> programme = new ArrayList<>(List.of(
-                new Trouble(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
-                new Trouble(
+    /** The demo's scenarios, far more frequent than at a real provider. Those that occur once each use one of {@code payments}. */
+    static List<Scenario> all(List<RefundOrder> orders, List<PaidOrder> payments) {
+        List<Scenario> scenarios = new ArrayList<>(List.of(
+                new Scenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
+                new Scenario(
                         Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 37),
                         "answers that came too late",
                         LOOKED_UP),
-                new Trouble(Map.of("do", "answer_502", "every", 23), "\"502\" for what was carried out", LOOKED_UP)));
-        List<String> lonely = withOneRefund(orders, payments);
-        if (lonely.size() >= 4) {
-            programme.addAll(once(lonely));
+                new Scenario(Map.of("do", "answer_502", "every", 23), "\"502\" for what was carried out", LOOKED_UP)));
+        List<String> single = withOneRefund(orders, payments);
+        if (single.size() >= 4) {
+            scenarios.addAll(once(single));
         }
-        return programme;
+        return scenarios;
     }
 
-    private static List<Trouble> once(List<String> debits) {
+    private static List<Scenario> once(List<String> debits) {
         return List.of(
-                new Trouble(
+                new Scenario(
                         List.of(
                                 Map.of("do", "hide", "ms", HIDDEN_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(0), "times", 1)),
                         "reply cut, and hidden from look-ups",
                         "looked up until it was shown"),
-                new Trouble(
+                new Scenario(
                         Map.of("do", "wrong_amount", "by_minor", 1, "for_ref_tx", debits.get(1), "times", 1),
                         "answer with a wrong amount",
                         "stopped for a person, who had it looked up again"),
-                new Trouble(
+                new Scenario(
                         Map.of("do", "bounce", "ms", SOON_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
                         "refund whose money came back",
                         "returned: the payment can be refunded again"),
-                new Trouble(
+                new Scenario(
                         List.of(
                                 Map.of("do", "bounce", "ms", AT_ONCE_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
@@ -70,7 +70,7 @@ record Trouble(List<Map<String, Object>> faults, String what, String then) {
                         "looked up, and never booked: failed"));
     }
 
-    /** Debits that one refund is asked of: what happens to it happens to nobody else. */
+    /** The debits with exactly one refund, so that a fault for the debit affects only that refund. */
     private static List<String> withOneRefund(List<RefundOrder> orders, List<PaidOrder> payments) {
         Map<String, Long> refunds = orders.stream()
                 .collect(Collectors.groupingBy(RefundOrder::paymentId, HashMap::new, Collectors.counting()));
@@ -80,7 +80,7 @@ record Trouble(List<Map<String, Object>> faults, String what, String then) {
                 .toList();
     }
 
-    boolean isBounce() {
+    boolean isReturn() {
         return "bounce".equals(faults.getFirst().get("do"));
     }
 }

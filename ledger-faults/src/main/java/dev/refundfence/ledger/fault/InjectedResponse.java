@@ -1,0 +1,69 @@
+package dev.refundfence.ledger.fault;
+
+import org.springframework.context.annotation.Profile;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Ends a request with an injected error response. */
+final class InjectedResponse extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private static final String HTML =
+            "<html><head><title>502 Bad Gateway</title></head><body><h1>502 Bad Gateway</h1></body></html>";
+
+    private final transient ResponseEntity<String> answer;
+
+    private InjectedResponse(ResponseEntity<String> answer) {
+        super("a fault on request");
+        this.answer = answer;
+    }
+
+    /** A 429 response with {@code Retry-After}. */
+    static InjectedResponse tooMany(long retryAfterSeconds) {
+        return new InjectedResponse(ResponseEntity.status(HttpStatus.TOO_MANY_REQUESTS)
+                .header(HttpHeaders.RETRY_AFTER, Long.toString(retryAfterSeconds))
+                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                .body(problem(HttpStatus.TOO_MANY_REQUESTS, "rate_limited")));
+    }
+
+    static InjectedResponse internalError() {
+        return new InjectedResponse(ResponseEntity.internalServerError()
+                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                .body(problem(HttpStatus.INTERNAL_SERVER_ERROR, "fault_on_request")));
+    }
+
+    /** A proxy's HTML error page. */
+    static InjectedResponse badGateway() {
+        return new InjectedResponse(ResponseEntity.status(HttpStatus.BAD_GATEWAY)
+                .contentType(MediaType.TEXT_HTML)
+                .body(HTML));
+    }
+
+    private static String problem(HttpStatus status, String code) {
+        return "{\"title\":\"" + status.getReasonPhrase() + "\",\"status\":" + status.value() + ",\"code\":\"" + code
+                + "\"}";
+    }
+
+    ResponseEntity<String> answer() {
+        return answer;
+    }
+
+    /** Sends the injected response. It runs before the ledger's own handler, which would treat the exception as unexpected. */
+    @RestControllerAdvice
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    @Profile({"dev", "test"})
+    static class Handler {
+
+        @ExceptionHandler
+        ResponseEntity<String> answer(InjectedResponse fault) {
+            return fault.answer();
+        }
+    }
+}
