@@ -68,8 +68,8 @@ class CostTest {
         said.addAll(saidBy("claim", () -> far.claims.claim(request.key(), claimId, provider -> true)));
         Fence fence = new Fence(job, new Attempt(1), claimId);
         said.addAll(saidBy("begin-call", () -> far.begin(fence, NextAction.SEND)));
-        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        said.addAll(saidBy("receipt", () -> far.calls.store(receipt)));
+        CallResult result = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        said.addAll(saidBy("call-result", () -> far.calls.store(result)));
         said.addAll(saidBy("complete", () -> far.writes.write(fence)));
 
         String page = Files.readString(PAGE);

@@ -51,7 +51,7 @@ public record RefundHistory(
     static final String VERIFY = "verify";
 
     // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
-    // Claims of kind 'weigh' are from before migration 12, and made no call.
+    // Claims of kind `weigh` are from before migration 12, and made no call.
     private static final String QUERY = """
             SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
