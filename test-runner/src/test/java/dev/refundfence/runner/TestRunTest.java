@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,14 @@ class TestRunTest {
     void week_has_every_long_run_once() {
         assertThat(IntStream.rangeClosed(1, 7).boxed().flatMap(day -> Plan.of(List.of(), "" + day).longRuns().stream()))
                 .containsExactlyInAnyOrder(LongRun.values());
+    }
+
+    @Test
+    void launcher_knows_the_same_long_runs() throws Exception {
+        List<String> tags = Stream.of(LongRun.values()).map(LongRun::tag).toList();
+
+        assertThat(Files.readAllLines(Path.of(System.getProperty("refunds.home"), "refunds")))
+                .contains("long_runs='" + String.join(", ", tags) + "'");
     }
 
     @Test

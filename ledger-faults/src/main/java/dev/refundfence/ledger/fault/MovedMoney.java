@@ -38,7 +38,7 @@ class MovedMoney {
     /**
      * Movements of one currency in one direction.
      *
-     * @param op DEBIT, REFUND or BOUNCE
+     * @param op {@code DEBIT}, {@code REFUND} or {@code BOUNCE}
      * @param sumMinor minor units of {@code currency}
      */
     record Total(String currency, String op, long count, long sumMinor) {}
