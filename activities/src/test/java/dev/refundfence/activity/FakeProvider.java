@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A provider that moves money for every send that arrives: it forgets each key at once, so that a second send shows. */
+/** A provider that ignores idempotency keys and pays every send, so that a second send is visible. */
 final class FakeProvider implements ProviderGateway {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<CallOrder, ProviderResult>> script = new ConcurrentLinkedQueue<>();
     private volatile ProviderContract contract = StoreFixture.CONTRACT;
-    private volatile Function<CallOrder, String> words = order -> "refund " + order.providerKey();
+    private volatile Function<CallOrder, String> renderer = order -> "refund " + order.providerKey();
 
     /** What arrived, in order: "send" or "lookup", and the provider key. */
     List<String> requests() {
@@ -37,22 +37,22 @@ final class FakeProvider implements ProviderGateway {
         return movements.stream().filter(providerKey::equals).count();
     }
 
-    /** The next request is answered so, whatever it is. */
+    /** Scripts the result of the next call, send or look-up. */
     void answersNext(Function<CallOrder, ProviderResult> answer) {
         script.add(answer);
     }
 
-    /** The next send is carried out, and its reply is cut. */
+    /** The next send is executed, and its reply is lost. */
     void losesNextReply() {
         answersNext(order -> {
-            var unheard = carryOut(order);
-            return silence(new Unknown("cut_after_" + unheard.outcome().word()));
+            var lost = carryOut(order);
+            return silence(new Unknown("cut_after_" + lost.outcome().word()));
         });
     }
 
-    /** From now on no order can be said in this provider's words. */
+    /** From now on rendering a request throws. */
     void cannotRender() {
-        words = order -> {
+        renderer = order -> {
             throw new IllegalArgumentException("no words for " + order.providerPaymentId());
         };
     }
@@ -91,7 +91,7 @@ final class FakeProvider implements ProviderGateway {
 
     @Override
     public String render(CallOrder order) {
-        return words.apply(order);
+        return renderer.apply(order);
     }
 
     @Override

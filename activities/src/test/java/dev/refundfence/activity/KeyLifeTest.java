@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Between the decision to send again and the send lie backoff, the gate's backlog and pauses of any length: the key's age is judged at the
- * call. The provider here forgets every key at once, so that a second send would move money again.
+ * The key's age is checked at begin-call, because backoff, the gate and pauses can delay a resend after it was decided. This
+ * provider ignores keys, so a second send would pay again.
  */
 @Tag("service")
 class KeyLifeTest {
@@ -40,7 +40,7 @@ class KeyLifeTest {
     }
 
     @Test
-    void key_that_grew_too_old_after_the_decision_is_not_sent_again_and_a_person_decides() {
+    void key_that_grew_too_old_after_the_decision_is_not_sent_again_and_an_operator_decides() {
         long job = toBeSentAgain();
         store.rows.goesBy(job, "1 DAY");
         Fence late = claimed(job, NextAction.SEND);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Evidence that nobody asked for, looked up and judged by the real steps. */
+/** Webhooks that contradict a closed refund, looked up and decided by the real activities. */
 @Tag("service")
 class LateEvidenceTest {
     static StoreFixture store;
@@ -68,7 +68,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void bounce_that_is_told_and_looked_up_opens_the_balance() {
+    void return_that_is_reported_and_looked_up_opens_the_balance() {
         send(success);
         store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(bounce)).isEqualTo("returned");
@@ -85,7 +85,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void evidence_that_no_look_up_confirmed_within_the_budget_is_given_up() {
+    void evidence_that_no_look_up_confirmed_within_the_time_limit_is_given_up() {
         send(success);
         store.evidenceArrived(job, bounce, false);
         store.backdateUnread(job, "25 HOUR");
@@ -94,7 +94,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void second_success_under_another_id_is_told_to_a_person_and_changes_nothing() {
+    void second_success_under_another_id_is_reported_to_an_operator_and_changes_nothing() {
         send(success);
         store.evidenceArrived(job, new Succeeded("pr-second"), false);
         assertThat(lookUp(success)).isEqualTo("paid_twice");
@@ -106,19 +106,19 @@ class LateEvidenceTest {
     }
 
     @Test
-    void second_success_that_was_told_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
+    void second_success_that_was_reported_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
         succeedsWhileTelling(new Succeeded("pr-second"));
         assertThat(lookUp(success)).isEqualTo("paid_twice");
     }
 
     @Test
-    void bounce_that_was_told_while_the_success_was_being_booked_is_looked_up() {
+    void return_that_was_reported_while_the_success_was_being_booked_is_looked_up() {
         succeedsWhileTelling(bounce);
         assertThat(lookUp(bounce)).isEqualTo("returned");
     }
 
     @Test
-    void bounce_that_was_told_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
+    void return_that_was_reported_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
         send(new Unknown("http_500"));
         store.evidenceArrived(job, bounce, false);
         assertThat(lookUp(success)).isEqualTo("completed");
@@ -126,7 +126,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void bounce_beside_a_second_success_opens_the_balance_once_the_second_ones_money_is_proven_to_be_back() {
+    void return_beside_a_second_success_opens_the_balance_once_the_second_ones_money_is_proven_to_be_back() {
         send(success);
         store.evidenceArrived(job, new Succeeded("pr-second"), false);
         store.evidenceArrived(job, new Failed("pr-second", "account_closed"), false);
@@ -138,7 +138,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void success_after_a_failure_is_confirmed_for_a_person_and_books_nothing() {
+    void success_after_a_failure_is_confirmed_for_an_operator_and_books_nothing() {
         send(new Declined("card_gone"));
         store.evidenceArrived(job, success, false);
         assertThat(lookUp(success)).isEqualTo("confirmed");

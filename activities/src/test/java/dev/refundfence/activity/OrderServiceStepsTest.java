@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an order service asks for through Temporal, answered from the database. */
+/** An order service's requests through Temporal, against a real database. */
 @Tag("service")
 class OrderServiceStepsTest {
     private static StoreFixture store;
@@ -119,7 +119,7 @@ class OrderServiceStepsTest {
     }
 
     @Test
-    void a_name_that_nobody_gave_is_refused_and_leaves_no_row() {
+    void an_unknown_key_is_refused_and_leaves_no_row() {
         RefundOrder nobody = RefundOrder.stored("shop", "nobody");
 
         assertThat(steps.cancel(nobody)).isEqualTo(new CancelAnswer.NotFound());

@@ -68,7 +68,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void exchange_is_told_to_whoever_counts_and_a_call_that_never_left_is_none() {
+    void a_call_is_reported_to_metrics_unless_it_never_left() {
         Fence fence = store.held();
         provider.losesNextReply();
         worker.send(fence);
@@ -92,7 +92,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void silence_leaves_no_observation_only_the_attempts_word() {
+    void a_missing_reply_leaves_no_observation_only_the_attempts_outcome() {
         Fence fence = store.held();
         provider.losesNextReply();
         assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
@@ -228,7 +228,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_is_not_the_order_is_never_sent_and_goes_to_a_person() {
+    void stored_request_that_is_not_the_order_is_never_sent_and_goes_to_an_operator() {
         Fence fence = store.held();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
 

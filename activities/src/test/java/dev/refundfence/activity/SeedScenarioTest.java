@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The stories that this project was built for, told with its real steps on a real database. The provider counts for itself how often it
- * moved money; each story ends by asking it, our books and the observations.
+ * The failure scenarios of docs/fencing.md, with the real activities on a real database. Each ends by checking the provider's
+ * count of payouts, our books and the observations.
  */
 @Tag("service")
 class SeedScenarioTest {
@@ -44,7 +44,7 @@ class SeedScenarioTest {
 
     private final FakeProvider provider = new FakeProvider();
     private final LossyDataSource line = new LossyDataSource(store.pool);
-    /** The one whose line can lose an answer. */
+    /** The worker whose database connection can lose a response. */
     private final Worker old = new Worker(line.dataSource(), provider);
 
     private final Worker successor = new Worker(store.pool, provider);
@@ -59,7 +59,7 @@ class SeedScenarioTest {
         store.close();
     }
 
-    /** The send was carried out, and its sender stalls with the reply in its hands. */
+    /** The send was executed, and its worker stalls before storing the reply. */
     private Paused<ProviderOutcome> stalledWithItsReply(Fence fence) {
         return Paused.at(PausePoint.REPLY_HEARD, () -> old.send(fence));
     }
@@ -120,7 +120,7 @@ class SeedScenarioTest {
 
     /** See docs/fencing.md, "The slow holder nobody replaced". */
     @Test
-    void holder_whose_lease_is_over_and_whom_nobody_replaced_completes_and_a_late_claimer_leaves() {
+    void holder_whose_lease_expired_without_a_takeover_completes_and_a_late_claimer_leaves() {
         Fence slow = store.held();
         try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
             store.rows.leaseIsOver(slow.jobId());
@@ -220,7 +220,7 @@ class SeedScenarioTest {
 
     /** See docs/fencing.md, "The receipt that came late". */
     @Test
-    void success_heard_after_the_lease_and_before_a_takeover_is_kept_and_books_the_refund() {
+    void success_received_after_the_lease_and_before_a_takeover_is_kept_and_books_the_refund() {
         Fence slow = store.held();
         try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
             store.rows.leaseIsOver(slow.jobId());
@@ -234,7 +234,7 @@ class SeedScenarioTest {
 
     /** See docs/fencing.md, "The receipt that came late". */
     @Test
-    void success_heard_after_a_takeover_is_kept_and_books_nothing_but_its_successor_judges_it() {
+    void success_received_after_a_takeover_is_kept_and_books_nothing_but_its_successor_evaluates_it() {
         Fence slow = store.held();
         try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
             Fence newest = store.takenOver(slow);
@@ -244,7 +244,7 @@ class SeedScenarioTest {
             assertThat(old.write(slow)).isEqualTo(WriteAnswer.SUPERSEDED);
             assertThat(store.rows.job(slow.jobId())).isEqualTo(taken);
 
-            // The old holder's receipt decides for the new one, which needs no call.
+            // The old holder's call result decides for the new holder, which makes no call.
             assertThat(successor.lookUpAndWrite(newest).result()).isEqualTo(APPLIED);
         }
         assertThat(store.rows.unread(slow.jobId())).isEmpty();

@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
-/** One worker: the real steps of a refund over its own line to the database, and its own clock, which stands still unless it is moved. */
+/** One worker: the real activities with their own database connection, and a clock that moves only when a test moves it. */
 final class Worker {
     final BlockingQueue<MetricEvent> news = new LinkedBlockingQueue<>();
     final ProviderCall call;
@@ -37,22 +37,22 @@ final class Worker {
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
-        RateLimitedClaims lanes = new RateLimitedClaims(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
+        RateLimitedClaims rateLimited = new RateLimitedClaims(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
         call = new ProviderCall(calls, provider.alone(), new ProviderControls(transactions), nanos::get);
         OrderSteps orders = new OrderSteps(
                 new OrderVerifier(Map.of(), true),
                 new RefundIntake(transactions, StoreFixture::contract),
                 new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
-                orders, lanes, call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
+                orders, rateLimited, call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
     }
 
-    /** Without a budget. */
+    /** Claims without a rate limit. */
     ClaimAnswer claim(RefundKey key, UUID claimId) {
         return claims.claim(key, claimId, provider -> true);
     }
 
-    /** Time goes by on this worker. */
+    /** Advances this worker's clock. */
     void stalls(Duration time) {
         nanos.addAndGet(time.toNanos());
     }

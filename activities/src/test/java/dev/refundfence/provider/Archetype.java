@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The kinds of provider that there are, by what their documentation promises; everything else is {@link ProviderContract#SILENT}. */
+/** Typical kinds of provider. Whatever a kind does not set is as in {@link ProviderContract#SILENT}. */
 public enum Archetype {
     REPLAYS_EVERY_ANSWER(
             "a key that replays every answer",
@@ -24,7 +24,7 @@ public enum Archetype {
                     .with(soon(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE))
                     .with(terms(false, Duration.ZERO))),
     EXECUTES_FAILED_AGAIN(
-            "a key under which what had failed is executed again",
+            "a key under which a failed refund is executed again",
             key(Duration.ofDays(365), Resend.EXECUTES_FAILED_AGAIN)
                     .with(soon(Way.MERCHANT_REFERENCE, Way.LIST_BY_PAYMENT))
                     .with(terms(false, Duration.ZERO))),
@@ -39,23 +39,23 @@ public enum Archetype {
                     .with(LookupPromise.by(Way.LIST_BY_PAYMENT))
                     .with(terms(false, Duration.ZERO))),
     WEBHOOK_ONLY(
-            "answers by webhook only",
+            "reports results by webhook only",
             key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true, Duration.ZERO))),
     NEITHER_KEY_NOR_LOOK_UP("neither key nor look-up", ProviderContract.SILENT),
-    BOUNCES("success that bounces", REPLAYS_EVERY_ANSWER.contract.with(terms(false, Duration.ofDays(30))));
+    RETURNS("refunds may be returned", REPLAYS_EVERY_ANSWER.contract.with(terms(false, Duration.ofDays(30))));
 
-    private final String words;
+    private final String description;
 
-    @SuppressWarnings("ImmutableEnumChecker") // A record of records, each of which takes copies.
+    @SuppressWarnings("ImmutableEnumChecker") // ProviderContract is deeply immutable.
     private final ProviderContract contract;
 
-    Archetype(String words, ProviderContract contract) {
-        this.words = words;
+    Archetype(String description, ProviderContract contract) {
+        this.description = description;
         this.contract = contract;
     }
 
-    public String words() {
-        return words;
+    public String description() {
+        return description;
     }
 
     public ProviderContract contract() {

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The evidence and the rules together against each kind of provider, from the first send to the end, by chance. The seed is printed;
- * {@code -Drefunds.seed=N} plays it again.
+ * Runs the evidence fold and the rules against each kind of provider, with random faults. The seed is printed;
+ * {@code -Drefunds.seed=N} replays it.
  */
 class ArchetypePropertyTest {
 
@@ -61,12 +61,12 @@ class ArchetypePropertyTest {
         }
     }
 
-    /** One refund on its way. */
+    /** One refund in progress. */
     private static final class Walk {
 
         final ProviderContract contract;
         final Random random;
-        final ChancyProvider provider;
+        final RandomProvider provider;
         final History history = new History();
         final List<Observation> heard = new ArrayList<>();
         Instant now = Instant.EPOCH;
@@ -74,7 +74,7 @@ class ArchetypePropertyTest {
         Walk(ProviderContract contract, Random random) {
             this.contract = contract;
             this.random = random;
-            this.provider = new ChancyProvider(contract, random);
+            this.provider = new RandomProvider(contract, random);
         }
 
         void toTheEnd() {
@@ -105,7 +105,7 @@ class ArchetypePropertyTest {
             }
         }
 
-        /** Every budget once after the other, and what a round of look-ups and a flight take after the last of them began. */
+        /** All time limits in sequence, plus a last round of look-ups and time in flight. */
         Duration latestEnd() {
             return contract.timeLimits()
                     .pendingFor()
@@ -117,7 +117,7 @@ class ArchetypePropertyTest {
 
         Decision step(NextAction action) {
             if (random.nextInt(12) == 0) {
-                // The worker died before its call; whoever takes over asks.
+                // The worker died before its call, so the takeover looks the refund up.
                 history.claimed(action, now);
                 now = now.plusSeconds(30);
                 return new Reschedule(RECONCILE, Duration.ZERO, Decision.Why.because("taken over"));
@@ -140,16 +140,16 @@ class ArchetypePropertyTest {
                 return new Unknown("key_too_old");
             }
             ProviderOutcome outcome = action == SEND ? provider.send(now) : provider.lookUp(now);
-            // Only what was heard is an observation; and a worker may die before it tells what its call came to.
-            boolean told = !(outcome instanceof Unknown) || random.nextBoolean();
-            history.called(action, now, told ? outcome.word() : null);
+            // Only a reply becomes an observation, and a worker may die before it stores its call result.
+            boolean reported = !(outcome instanceof Unknown) || random.nextBoolean();
+            history.called(action, now, reported ? outcome.word() : null);
             if (!(outcome instanceof Unknown || outcome instanceof ProviderOutcome.NotSent)) {
                 heard.add(History.observation(outcome, true, now));
             }
             return outcome;
         }
 
-        /** What begin-call asks once more under the row's lock. */
+        /** The check that begin-call repeats under the row lock. */
         boolean isKeyTooOld() {
             return isSendOpen()
                     && Duration.between(begunSends().getFirst().calledAt(), now).compareTo(contract.resendWindow())

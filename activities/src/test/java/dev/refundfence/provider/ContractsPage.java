@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/provider-contracts.md}: the contracts that ship, and what the kinds of provider come to after a lost reply. */
+/** The text of {@code docs/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
 final class ContractsPage {
 
     static final String REWRITE = "./refunds test ContractsPageTest -Drefunds.rewrite-docs=true";
@@ -32,24 +32,28 @@ final class ContractsPage {
 
     static String text() {
         return """
-            # What providers promise
+            # Provider contracts
 
-            Generated from the contracts; a test fails if it differs. To write it anew:
+            Generated from the contracts; a test fails if it differs. To regenerate it:
 
                 %s
 
-            A contract is data, and [the rules](refund-policy.md) decide by it. Where a provider's documentation says nothing, the contract says
-            what stands under "silent". Why a provider's values are what they are stands in its own page: %s.
+            A contract states what a provider guarantees, and the [refund policy](refund-policy.md) decides by it. The column "silent" has
+            the safe defaults for whatever a provider does not document. Each provider's page gives the sources of its values: %s.
+            For another provider, see [adding a provider](adding-a-provider.md).
+
+            **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
+            minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
 
             %s
 
             ## After a lost reply
 
-            A send was begun and nobody heard what came of it. What is found is booked, or refused, by what it says. This is what happens where
-            nothing is ever found and no event comes, computed by the rules from each contract. The kinds of provider are those that the rules
-            are tested against.
+            A send began and no reply arrived. If a look-up finds the refund, its status decides. The table shows what happens if no
+            look-up finds it and no webhook arrives, computed by running the policy on each contract. The rows after the shipped
+            providers are the kinds of provider that the policy is tested against.
 
-            | provider | a lost reply is |
+            | provider | what happens |
             |---|---|
             %s
             %s
@@ -63,7 +67,7 @@ final class ContractsPage {
                                 .map(each -> "| `" + each.getKey() + "` | " + LostReply.line(each.getValue()) + " |")
                                 .collect(Collectors.joining("\n")),
                         Stream.of(Archetype.values())
-                                .map(kind -> "| " + kind.words() + " | " + LostReply.line(kind.contract()) + " |")
+                                .map(kind -> "| " + kind.description() + " | " + LostReply.line(kind.contract()) + " |")
                                 .collect(Collectors.joining("\n")));
     }
 
@@ -83,7 +87,7 @@ final class ContractsPage {
         return "| " + first + " | " + others.collect(Collectors.joining(" | ")) + " |";
     }
 
-    /** A provider's own page with the contract's values in its table; where each promise stands is written there by hand. */
+    /** Updates the values in the table of a provider's own page. The sources in that table are written by hand. */
     static String withValues(String page, ProviderContract contract) {
         String renewed = page;
         for (Map.Entry<String, String> promise : promises(contract).entrySet()) {
@@ -103,24 +107,24 @@ final class ContractsPage {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("key-alphabet", word(contract.key().alphabet()));
         all.put("key-length", contract.key().length() + "");
-        all.put("key-life", Spoken.time(contract.key().life()));
+        all.put("key-life", Durations.time(contract.key().life()));
         all.put("resend", word(contract.key().resend()));
         all.put("lookup-ways", words(contract.lookup().ways().stream().map(ContractsPage::word)));
-        all.put("visibility-delay", Spoken.time(contract.lookup().visibilityDelay()));
+        all.put("visibility-delay", Durations.time(contract.lookup().visibilityDelay()));
         all.put("not-found-times", contract.lookup().notFoundTimes() + "");
-        all.put("not-found-span", Spoken.time(contract.lookup().notFoundSpan()));
+        all.put("not-found-span", Durations.time(contract.lookup().notFoundSpan()));
         all.put("max-requests-per-lookup", contract.lookup().maxRequests() + "");
-        all.put("max-in-flight", Spoken.time(contract.timeLimits().maxInFlight()));
-        all.put("polling", words(contract.timeLimits().polling().stream().map(Spoken::time)));
-        all.put("pending-for", Spoken.time(contract.timeLimits().pendingFor()));
-        all.put("unknown-for", Spoken.time(contract.timeLimits().unknownFor()));
-        all.put("connect-timeout", Spoken.time(contract.wire().connect()));
-        all.put("read-timeout", Spoken.time(contract.wire().read()));
+        all.put("max-in-flight", Durations.time(contract.timeLimits().maxInFlight()));
+        all.put("polling", words(contract.timeLimits().polling().stream().map(Durations::time)));
+        all.put("pending-for", Durations.time(contract.timeLimits().pendingFor()));
+        all.put("unknown-for", Durations.time(contract.timeLimits().unknownFor()));
+        all.put("connect-timeout", Durations.time(contract.wire().connect()));
+        all.put("read-timeout", Durations.time(contract.wire().read()));
         all.put(
                 "calls-per-second",
                 String.format(Locale.ROOT, "%.0f", contract.wire().callsPerSecond()));
         all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
-        all.put("may-bounce-for", Spoken.time(contract.terms().mayReturnFor()));
+        all.put("may-bounce-for", Durations.time(contract.terms().mayReturnFor()));
         all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.terms().exponents()));
         return all;

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The claims of one refund as its rows would tell them, while they are being made. */
+/** Builds the call history of one refund. */
 final class History {
 
     private final List<Call> calls = new ArrayList<>();
 
-    /** A claim whose call was begun at once. {@code heard}: null if its execution never told. */
-    void called(NextAction kind, Instant at, @Nullable String heard) {
-        calls.add(new Call(next(), kind, at, at, heard));
+    /** A claim whose call began at once. {@code outcome}: null if no result was stored. */
+    void called(NextAction kind, Instant at, @Nullable String outcome) {
+        calls.add(new Call(next(), kind, at, at, outcome));
     }
 
     /** A claim whose call was never begun. */
@@ -26,7 +26,7 @@ final class History {
         calls.add(new Call(next(), kind, at, null, null));
     }
 
-    /** What was heard at that time and is kept; only the outcome and whether it is proof matter to the rules. */
+    /** An observation with only the fields that the rules read. */
     static Observation observation(ProviderOutcome outcome, boolean verified, Instant at) {
         return new Observation(0, "lookup", null, outcome, verified, at);
     }

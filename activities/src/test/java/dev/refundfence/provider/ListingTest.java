@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Two refunds of one amount of one payment are told apart by our key or the provider's id, or not at all. */
+/** Two refunds of the same amount are distinguished only by our key or the provider's id. */
 class ListingTest {
 
     private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
@@ -41,7 +41,7 @@ class ListingTest {
     }
 
     @Test
-    void the_amount_alone_never_tells_whose_it_is() {
+    void the_amount_alone_never_identifies_a_refund() {
         assertThat(whole(null, nameless("re_2", 1500))).isEqualTo(new Ambiguous(List.of("re_2")));
         assertThat(whole(null, nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Ambiguous(List.of("re_2", "re_3")));
@@ -65,13 +65,13 @@ class ListingTest {
     }
 
     @Test
-    void what_failed_moved_nothing_for_anybody() {
+    void a_failed_refund_without_a_reference_is_no_candidate() {
         ListedRefund failed = new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null);
         assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void two_refunds_under_our_key_are_a_question_for_a_person() {
+    void two_refunds_under_our_key_are_a_question_for_an_operator() {
         assertThat(whole(null, named("re_1", OURS.value()), named("re_2", OURS.value())))
                 .isEqualTo(new Ambiguous(List.of("re_1", "re_2")));
     }

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What happens after a lost reply under a contract: a pure function of it. The rules themselves are asked, on the story in which every
- * send is lost, every look-up finds nothing and no event comes, so that the line cannot promise what they do not do.
+ * Describes what happens after a lost reply under a contract. It runs the real rules on a history in which every send is lost,
+ * every look-up finds nothing and no webhook arrives.
  */
 final class LostReply {
 
@@ -38,7 +38,7 @@ final class LostReply {
     }
 
     static String line(ProviderContract contract) {
-        return new LostReply(contract).words();
+        return new LostReply(contract).describe();
     }
 
     private Review play() {
@@ -63,21 +63,21 @@ final class LostReply {
         }
     }
 
-    private String words() {
-        return asking() + "; " + resending() + "; else review `" + end.reason().word() + "` after "
-                + Spoken.time(Duration.between(START, now));
+    private String describe() {
+        return lookUps() + "; " + resends() + "; then review `" + end.reason().word() + "` after "
+                + Durations.time(Duration.between(START, now));
     }
 
-    private String asking() {
-        String webhook = contract.terms().webhookIsProof() ? "an authentic event is believed" : "";
+    private String lookUps() {
+        String webhook = contract.terms().webhookIsProof() ? "an authentic webhook is proof" : "";
         if (way.isEmpty()) {
-            return webhook.isEmpty() ? "nothing can be asked" : "nothing can be asked, " + webhook;
+            return webhook.isEmpty() ? "no look-up" : "no look-up, " + webhook;
         }
-        return "look-up (" + way.get().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ") from "
-                + Spoken.time(contract.lookup().visibilityDelay()) + " on" + (webhook.isEmpty() ? "" : ", " + webhook);
+        return "look-up (" + way.get().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ") after "
+                + Durations.time(contract.lookup().visibilityDelay()) + (webhook.isEmpty() ? "" : ", " + webhook);
     }
 
-    private String resending() {
+    private String resends() {
         List<Call> sends = history.calls().stream()
                 .filter(call -> call.kind() == NextAction.SEND)
                 .toList();
@@ -85,9 +85,9 @@ final class LostReply {
             return "never sent again";
         }
         Duration last = Duration.between(START, sends.getLast().claimedAt());
-        return "not-founds that mean something (" + contract.lookup().notFoundTimes() + " over "
-                + Spoken.time(contract.lookup().notFoundSpan())
-                + "): sent again with the same key, the last time after "
-                + Spoken.time(last);
+        return "once absence is confirmed (" + contract.lookup().notFoundTimes() + " not-founds over "
+                + Durations.time(contract.lookup().notFoundSpan())
+                + "), sent again with the same key, the last time after "
+                + Durations.time(last);
     }
 }

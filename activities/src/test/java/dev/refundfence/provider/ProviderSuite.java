@@ -5,8 +5,8 @@ import static dev.refundfence.provider.RawServer.hangingAfter;
 import static dev.refundfence.provider.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderFixture.RefundCase;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.ProviderSpeech.Tells;
 import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Decision;
@@ -39,27 +39,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What every provider's adapter must do, whatever the provider's words are. A new provider passes it by a subclass that says how the
- * provider speaks ({@code docs/adding-a-provider.md}); one with webhooks passes {@link WebhookSuite}.
+ * The tests that every adapter must pass. A new provider subclasses this with its {@link ProviderFixture}, or {@link WebhookSuite}
+ * if it has webhooks ({@code docs/adding-a-provider.md}).
  */
 @Timeout(30)
 @ExtendWith(SuiteTable.class)
 public abstract class ProviderSuite {
 
-    private static final URI NOBODY = URI.create("http://127.0.0.1:9");
+    private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
     private static final Duration LONG = Duration.ofSeconds(5);
     private static final Duration SHORT = Duration.ofMillis(200);
 
-    private final ProviderSpeech speech;
+    private final ProviderFixture fixture;
 
-    protected ProviderSuite(ProviderSpeech speech) {
-        this.speech = speech;
+    protected ProviderSuite(ProviderFixture fixture) {
+        this.fixture = fixture;
     }
 
-    /** What came of one exchange, and what the provider was asked for it. */
-    record Exchange(ProviderResult reply, List<String> requests) {
+    /** The result of one call, and the requests that the provider received. */
+    record Exchange(ProviderResult result, List<String> requests) {
         ProviderOutcome outcome() {
-            return reply.outcome();
+            return result.outcome();
         }
     }
 
@@ -73,18 +73,18 @@ public abstract class ProviderSuite {
 
     private Exchange exchange(Reaction reaction, Duration readTimeout, NextAction kind) throws IOException {
         RawServer server = new RawServer(reaction);
-        ProviderGateway gateway = speech.gateway(server.address(), readTimeout);
+        ProviderGateway gateway = fixture.gateway(server.address(), readTimeout);
         CallOrder order = rendered(gateway);
-        ProviderResult reply = switch (kind) {
+        ProviderResult result = switch (kind) {
             case SEND -> gateway.send(order);
-            case RECONCILE -> gateway.lookUp(order, speech.way());
+            case RECONCILE -> gateway.lookUp(order, fixture.way());
         };
         server.close();
-        return new Exchange(reply, server.requests());
+        return new Exchange(result, server.requests());
     }
 
     private CallOrder rendered(ProviderGateway gateway) {
-        CallOrder order = speech.order();
+        CallOrder order = fixture.order();
         return new CallOrder(
                 order.key(),
                 order.provider(),
@@ -98,51 +98,51 @@ public abstract class ProviderSuite {
 
     @Test
     void a_request_is_rendered_the_same_each_time_and_holds_no_secret() {
-        String first = speech.gateway(NOBODY, LONG).render(speech.order());
+        String first = fixture.gateway(UNREACHABLE, LONG).render(fixture.order());
 
-        assertThat(speech.gateway(NOBODY, SHORT).render(speech.order()))
+        assertThat(fixture.gateway(UNREACHABLE, SHORT).render(fixture.order()))
                 .isEqualTo(first)
-                .doesNotContain(speech.secret());
+                .doesNotContain(fixture.secret());
     }
 
     @Test
     void a_send_is_one_request_with_our_key() throws IOException {
-        assertThat(send(speech.reply(Tells.DONE)).requests())
+        assertThat(send(fixture.reply(RefundCase.DONE)).requests())
                 .singleElement()
                 .asString()
-                .contains(speech.order().providerKey().value());
+                .contains(fixture.order().providerKey().value());
     }
 
     @Test
     void a_refund_that_is_done_succeeded_and_has_a_name() throws IOException {
-        assertThat(send(speech.reply(Tells.DONE)).outcome()).isInstanceOf(Succeeded.class);
-        assertThat(lookUp(speech.found(Tells.DONE)).outcome())
-                .isEqualTo(send(speech.reply(Tells.DONE)).outcome());
+        assertThat(send(fixture.reply(RefundCase.DONE)).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(lookUp(fixture.found(RefundCase.DONE)).outcome())
+                .isEqualTo(send(fixture.reply(RefundCase.DONE)).outcome());
     }
 
     @Test
     void a_refund_that_is_under_way_is_pending() throws IOException {
-        assertThat(send(speech.reply(Tells.PENDING)).outcome()).isInstanceOf(Pending.class);
-        assertThat(lookUp(speech.found(Tells.PENDING)).outcome()).isInstanceOf(Pending.class);
+        assertThat(send(fixture.reply(RefundCase.PENDING)).outcome()).isInstanceOf(Pending.class);
+        assertThat(lookUp(fixture.found(RefundCase.PENDING)).outcome()).isInstanceOf(Pending.class);
     }
 
     @Test
     void a_refund_that_ended_without_money_failed() throws IOException {
-        assertThat(lookUp(speech.found(Tells.ENDED)).outcome()).isInstanceOf(Failed.class);
+        assertThat(lookUp(fixture.found(RefundCase.ENDED)).outcome()).isInstanceOf(Failed.class);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"OTHER_AMOUNT", "OTHER_CURRENCY", "OTHER_PAYMENT"})
-    void a_refund_that_is_not_as_ordered_is_a_mismatch(Tells told) throws IOException {
-        assertThat(send(speech.reply(told)).outcome()).isInstanceOf(Mismatch.class);
-        assertThat(lookUp(speech.found(told)).outcome()).isInstanceOf(Mismatch.class);
+    void a_refund_that_is_not_as_ordered_is_a_mismatch(RefundCase reported) throws IOException {
+        assertThat(send(fixture.reply(reported)).outcome()).isInstanceOf(Mismatch.class);
+        assertThat(lookUp(fixture.found(reported)).outcome()).isInstanceOf(Mismatch.class);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"IN_A_NEW_STATE", "HALF_A_CENT_MORE"})
-    void what_makes_no_sense_to_us_is_unknown(Tells told) throws IOException {
-        assertThat(send(speech.reply(told)).outcome()).isInstanceOf(Unknown.class);
-        assertThat(lookUp(speech.found(told)).outcome()).isInstanceOf(Unknown.class);
+    void an_unknown_status_or_invalid_amount_is_unknown(RefundCase reported) throws IOException {
+        assertThat(send(fixture.reply(reported)).outcome()).isInstanceOf(Unknown.class);
+        assertThat(lookUp(fixture.found(reported)).outcome()).isInstanceOf(Unknown.class);
     }
 
     static Stream<Reaction> unreadable() {
@@ -165,10 +165,10 @@ public abstract class ProviderSuite {
 
     @ParameterizedTest
     @EnumSource
-    void a_request_that_nobody_answered_is_unknown_and_not_repeated(NextAction kind) throws IOException {
+    void a_request_without_a_reply_is_unknown_and_not_repeated(NextAction kind) throws IOException {
         Exchange cut = exchange(silence(), LONG, kind);
 
-        assertThat(cut.reply()).isEqualTo(new ProviderResult(new Unknown("connection_lost"), null));
+        assertThat(cut.result()).isEqualTo(new ProviderResult(new Unknown("connection_lost"), null));
         assertThat(cut.requests()).hasSize(1);
     }
 
@@ -183,28 +183,29 @@ public abstract class ProviderSuite {
 
     @Test
     void a_provider_that_is_not_there_got_nothing() {
-        ProviderGateway gateway = speech.gateway(NOBODY, LONG);
+        ProviderGateway gateway = fixture.gateway(UNREACHABLE, LONG);
 
         assertThat(gateway.send(rendered(gateway)).outcome()).isEqualTo(new NotSent("connect_refused"));
     }
 
     @Test
-    void a_request_that_was_one_too_many_was_not_sent_and_waits_as_long_as_asked() throws IOException {
-        assertThat(send(answering(429, speech.turnedAway(), "Retry-After: 12")).outcome())
+    void a_rate_limited_request_was_not_sent_and_keeps_its_retry_after() throws IOException {
+        assertThat(send(answering(429, fixture.rejectionBody(), "Retry-After: 12"))
+                        .outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(12)));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {401, 403})
     void refused_credentials_are_no_refused_refund(int status) throws IOException {
-        assertThat(send(answering(status, speech.turnedAway())).outcome())
+        assertThat(send(answering(status, fixture.rejectionBody())).outcome())
                 .isEqualTo(new NotSent(NotSent.CREDENTIALS_REFUSED));
     }
 
-    /** It may have forwarded the request, and refused the answer. */
+    /** A proxy may have forwarded the request and rejected the reply. */
     @ParameterizedTest
     @ValueSource(ints = {401, 403, 429})
-    void what_something_in_between_refuses_may_have_been_carried_out(int status) throws IOException {
+    void a_request_that_a_proxy_rejects_may_have_been_executed(int status) throws IOException {
         assertThat(send(answering(status, "<html>Forbidden</html>")).outcome()).isInstanceOf(Unknown.class);
         for (String code : List.of("\"forbidden\"", "403", "null", "{\"type\":\"forbidden\"}")) {
             assertThat(send(answering(status, "{\"code\":" + code + ",\"error\":" + code + "}"))
@@ -215,54 +216,54 @@ public abstract class ProviderSuite {
 
     @Test
     void a_refusal_ends_the_refund_that_was_sent_once() throws IOException {
-        assertThat(send(speech.refusal()).outcome()).isInstanceOf(Declined.class);
+        assertThat(send(fixture.refusal()).outcome()).isInstanceOf(Declined.class);
         assertThat(afterRefusal(Duration.ZERO)).isInstanceOf(Decision.Fail.class);
     }
 
     @Test
     void a_refusal_after_a_lost_reply_is_looked_up_unless_refusals_are_stored_under_the_key() throws IOException {
-        ProviderContract contract = speech.gateway(NOBODY, LONG).contract();
+        ProviderContract contract = fixture.gateway(UNREACHABLE, LONG).contract();
         boolean speaksForAll = contract.key().resend() == Resend.REPLAYS_EVERY_ANSWER;
 
         assertThat(afterRefusal(Duration.ofMinutes(10)))
                 .isInstanceOf(speaksForAll ? Decision.Fail.class : Decision.Reschedule.class);
     }
 
-    /** What is decided on a refusal; {@code lost}: how long before it a send went off whose reply was lost, zero for none. */
+    /** The decision on a refusal. {@code lost}: how much earlier a send lost its reply; zero for none. */
     private Decision afterRefusal(Duration lost) throws IOException {
         Instant now = Instant.EPOCH.plus(Duration.ofDays(1));
         History history = new History();
         if (!lost.isZero()) {
             history.called(NextAction.SEND, now.minus(lost), null);
         }
-        ProviderOutcome refused = send(speech.refusal()).outcome();
+        ProviderOutcome refused = send(fixture.refusal()).outcome();
         history.called(NextAction.SEND, now, refused.word());
         return RefundPolicy.decide(
-                history.facts(), refused, speech.gateway(NOBODY, LONG).contract(), now);
+                history.facts(), refused, fixture.gateway(UNREACHABLE, LONG).contract(), now);
     }
 
     @Test
     void a_look_up_that_finds_nothing_says_so_and_no_more() throws IOException {
-        assertThat(lookUp(speech.nothing()).outcome()).isInstanceOf(NotFound.class);
+        assertThat(lookUp(fixture.nothing()).outcome()).isInstanceOf(NotFound.class);
     }
 
     @ParameterizedTest
     @CsvSource({"DONE", "PENDING", "ENDED", "OTHER_AMOUNT"})
-    void what_is_kept_of_an_answer_is_nobodys_secret(Tells told) throws IOException {
-        for (Exchange heard : List.of(send(speech.reply(told)), lookUp(speech.found(told)))) {
-            assertThat(heard.reply().reply().payload())
+    void evidence_has_no_secret_or_personal_data(RefundCase reported) throws IOException {
+        for (Exchange exchange : List.of(send(fixture.reply(reported)), lookUp(fixture.found(reported)))) {
+            assertThat(exchange.result().reply().payload())
                     .isNotEmpty()
-                    .doesNotContain(ProviderSpeech.PRIVATE, speech.secret());
+                    .doesNotContain(ProviderFixture.PRIVATE, fixture.secret());
         }
     }
 
     @Test
     void a_whole_look_up_fits_into_the_usual_lease() {
         ProviderContract contract =
-                speech.gateway(NOBODY, Duration.ofSeconds(3)).contract();
+                fixture.gateway(UNREACHABLE, Duration.ofSeconds(3)).contract();
 
         assertThat(contract.exchangeTimeout(contract.lookup().maxRequests()).plus(ProviderContract.SLACK))
                 .isLessThan(Duration.ofSeconds(30));
-        assertThat(contract.lookup().way(false)).contains(speech.way());
+        assertThat(contract.lookup().way(false)).contains(fixture.way());
     }
 }

@@ -18,13 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A server by hand, for what no honest server does. It reads whole requests, remembers them, and reacts to the first by the first
- * reaction and so on; the last reaction repeats.
- */
+/** A raw socket server for misbehaving replies. It records whole requests and applies its reactions in order; the last repeats. */
 public final class RawServer implements AutoCloseable {
 
-    /** What is done after a request was read; the connection stays open if it says so. */
+    /** What to do after reading a request. The result says whether the connection stays open. */
     @FunctionalInterface
     public interface Reaction {
         boolean keepsOpen(OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
@@ -51,7 +48,7 @@ public final class RawServer implements AutoCloseable {
         return (out, closing) -> false;
     }
 
-    /** Says this, as it is, and closes. */
+    /** Writes these bytes and closes. */
     public static Reaction saying(String raw) {
         return (out, closing) -> {
             out.write(raw.getBytes(StandardCharsets.ISO_8859_1));
@@ -60,7 +57,7 @@ public final class RawServer implements AutoCloseable {
         };
     }
 
-    /** Says this and nothing more, but stays. */
+    /** Writes these bytes and hangs. */
     public static Reaction hangingAfter(String raw) {
         return (out, closing) -> {
             saying(raw).keepsOpen(out, closing);
@@ -69,7 +66,7 @@ public final class RawServer implements AutoCloseable {
         };
     }
 
-    /** An HTTP answer; the connection stays open. */
+    /** An HTTP reply; the connection stays open. */
     public static Reaction answering(int status, String body, String... headers) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         String head = "HTTP/1.1 " + status + " X\r\nContent-Length: " + bytes.length + "\r\n"
@@ -78,7 +75,7 @@ public final class RawServer implements AutoCloseable {
         whole.writeBytes(head.getBytes(StandardCharsets.ISO_8859_1));
         whole.writeBytes(bytes);
         return (out, closing) -> {
-            // In one piece: the second of two would wait 40 ms for the first to be acknowledged.
+            // One write: a second would wait 40 ms for the first to be acknowledged.
             whole.writeTo(out);
             out.flush();
             return true;
@@ -127,7 +124,7 @@ public final class RawServer implements AutoCloseable {
                 open = reactions.get(number).keepsOpen(socket.getOutputStream(), closing);
             }
         } catch (IOException gone) {
-            // The client went away or the test is over: nothing is left to say to it.
+            // The client disconnected or the test is over.
             return;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -149,7 +146,7 @@ public final class RawServer implements AutoCloseable {
         return headers + new String(body, StandardCharsets.UTF_8);
     }
 
-    /** Stops, and waits until nobody can add a request any more. */
+    /** Stops, and waits until no more requests can be recorded. */
     @Override
     public void close() throws IOException {
         listener.close();

@@ -78,7 +78,7 @@ class SingleAttemptHttpClientTest {
         }
         server.close();
 
-        // If this ever fails, the client has mended its ways, and the gate in Departure may go.
+        // If this fails, the JDK's client no longer repeats requests, and SendOnceBody may be unnecessary.
         assertThat(server.requests()).hasSize(2);
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.TestWatcher;
 
-/** What each case of the suite came to, provider by provider: {@code target/provider-suite.md}, written when the run is over. */
+/** Writes the suite's results by case and provider to {@code target/provider-suite.md} at the end of the run. */
 final class SuiteTable implements TestWatcher {
 
     private static final Path PAGE = Path.of("target", "provider-suite.md");

@@ -65,11 +65,11 @@ public final class OperatorText {
         return line(
                 switch (decision) {
                     case VerifyDecision.Returned b -> "returned: " + b.code();
-                    case VerifyDecision.Confirmed c -> "the money moved after all: a person books it";
+                    case VerifyDecision.Confirmed c -> "the money moved after all: an operator must book it";
                     case VerifyDecision.Unconfirmed u -> "not confirmed, look again in " + time(u.after());
                     case VerifyDecision.Refuted r -> "it is as booked";
-                    case VerifyDecision.PaidTwice p -> "a second success was told: a person is asked";
-                    case VerifyDecision.GivenUp g -> "never confirmed: a person is told";
+                    case VerifyDecision.PaidTwice p -> "a second success was reported: an operator must decide";
+                    case VerifyDecision.GivenUp g -> "never confirmed: an operator is notified";
                 });
     }
 }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A believable provider for the tests of the rules, and its variants. */
+/** A realistic contract for the policy tests, and its variants. */
 final class Contracts {
 
     static final Duration KEY_LIFE = Duration.ofHours(24);
@@ -24,28 +24,27 @@ final class Contracts {
     static final List<Duration> POLLING = List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(1));
 
     static final LookupPromise LOOKUP = new LookupPromise(List.of(Way.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
-    static final TimeLimits PATIENCE = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
+    static final TimeLimits TIME_LIMITS = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
     static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
 
     static final Terms TERMS = new Terms(false, Duration.ZERO, true, Map.of());
 
-    /** Accepted requests are replayed for a day; two not-founds five minutes apart mean something. */
+    /** Accepted requests are replayed for a day; two not-founds five minutes apart confirm absence. */
     static final ProviderContract USUAL = resending(Resend.REPLAYS_ACCEPTED);
 
-    /** Three not-founds mean something, over the same time as two do usually. */
+    /** Needs three not-founds over the same span. */
     static final ProviderContract THRICE =
             USUAL.with(new LookupPromise(LOOKUP.ways(), VISIBILITY, 3, SPAN, LOOKUP.maxRequests()));
 
-    /** Nothing can be asked. */
     static final ProviderContract WITHOUT_LOOK_UP = USUAL.with(LookupPromise.NONE);
 
-    /** Can be asked by the provider's own id only, which a lost reply never told. */
+    /** Look-up by the provider's id only, which is unknown after a lost reply. */
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(Way.PROVIDER_ID));
 
     private Contracts() {}
 
     static ProviderContract resending(Resend resend) {
         return new ProviderContract(
-                new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, KEY_LIFE, resend), LOOKUP, PATIENCE, WIRE, TERMS);
+                new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, KEY_LIFE, resend), LOOKUP, TIME_LIMITS, WIRE, TERMS);
     }
 }

@@ -12,15 +12,19 @@ final class PolicyPage {
 
     static String text() {
         return """
-                # What is decided on what was heard
+                # Refund policy: from outcome to decision
 
-                Generated from `PolicyRow`, the table that tests `RefundPolicy`; a test fails if it differs. To write it anew:
+                Generated from `PolicyRow`, the table that tests `RefundPolicy`; a test fails if it differs. To regenerate it:
 
                     %s
 
-                The outcome is what all the evidence amounts to, not only the last answer. Budgets and delays are the provider's
-                [contract](provider-contracts.md). An open send was begun and is not known never to have reached the provider. Each row
-                is tested by the examples that it names. Evidence about a closed refund is not decided by this table.
+                After each call, `RefundPolicy` decides what happens to an open refund. (`VerifyPolicy` decides for a closed one.)
+
+                - The **outcome** is the combined result of all evidence, not only of the last reply.
+                - An **open send** is one that may have reached the provider. `reconcile` is the name of the look-up step.
+                - Time limits and delays come from the provider's [contract](provider-contracts.md). An unknown outcome is looked up until
+                  `unknown-for` has passed since the first send, and then goes to review.
+                - **Backoff** starts at one second and doubles up to five minutes.
 
                 | outcome | when | decision | tested by |
                 |---|---|---|---|

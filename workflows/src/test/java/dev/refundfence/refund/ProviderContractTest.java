@@ -77,9 +77,9 @@ class ProviderContractTest {
 
     @Test
     void the_last_polling_delay_repeats() {
-        assertThat(Contracts.PATIENCE.pollAfter(0)).isEqualTo(Duration.ofMinutes(1));
-        assertThat(Contracts.PATIENCE.pollAfter(2)).isEqualTo(Duration.ofHours(1));
-        assertThat(Contracts.PATIENCE.pollAfter(99)).isEqualTo(Duration.ofHours(1));
+        assertThat(Contracts.TIME_LIMITS.pollAfter(0)).isEqualTo(Duration.ofMinutes(1));
+        assertThat(Contracts.TIME_LIMITS.pollAfter(2)).isEqualTo(Duration.ofHours(1));
+        assertThat(Contracts.TIME_LIMITS.pollAfter(99)).isEqualTo(Duration.ofHours(1));
     }
 
     @Test
@@ -98,7 +98,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void what_nobody_promises_is_the_safe_thing() {
+    void an_undocumented_promise_has_the_safe_default() {
         assertThat(ProviderContract.SILENT.resendWindow()).isZero();
         assertThat(ProviderContract.SILENT.lookup().findsWithoutId()).isFalse();
         assertThat(ProviderContract.SILENT.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));

@@ -24,9 +24,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * What must hold of every decision, whatever the history: tried on histories by chance. The seed is printed; {@code
- * -Drefunds.seed=N} plays it again. The conditions are written out here once more, on the bare rows, so that a mistake in the rules'
- * own words about them cannot excuse itself.
+ * Invariants of every decision, checked on random histories. The seed is printed; {@code -Drefunds.seed=N} replays it. The
+ * conditions are restated here on the raw rows, so that a bug in {@link RefundFacts} cannot hide itself.
  */
 class RefundPolicyPropertyTest {
 
@@ -154,7 +153,7 @@ class RefundPolicyPropertyTest {
         long seed = Long.getLong("refunds.seed", System.nanoTime());
         System.out.println("histories by seed " + seed);
         Random random = new Random(seed);
-        RandomStory stories = new RandomStory(random);
+        RandomCallHistory stories = new RandomCallHistory(random);
         for (int history = 0; history < HISTORIES; history++) {
             Case tried = tried(stories);
             try {
@@ -165,9 +164,9 @@ class RefundPolicyPropertyTest {
         }
     }
 
-    private static Case tried(RandomStory stories) {
+    private static Case tried(RandomCallHistory stories) {
         ProviderOutcome outcome = stories.outcome();
-        RefundFacts facts = stories.story(outcome).facts();
+        RefundFacts facts = stories.history(outcome).facts();
         ProviderContract contract = stories.contract();
         Instant now = facts.calls().getLast().claimedAt().plusMillis(Math.round(stories.pause() * 1000));
         return new Case(facts, outcome, contract, now, RefundPolicy.decide(facts, outcome, contract, now));

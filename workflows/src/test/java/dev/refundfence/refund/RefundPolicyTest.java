@@ -56,19 +56,19 @@ class RefundPolicyTest {
 
     @Test
     void a_pending_answer_keeps_the_id_it_named() {
-        RefundFacts facts = Story.of("send 0 pending").facts();
+        RefundFacts facts = CallHistory.of("send 0 pending").facts();
 
-        Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, Story.at(1));
+        Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, CallHistory.at(1));
 
         assertThat(((Reschedule) decision).why().providerRefundId()).isEqualTo("re_1");
     }
 
     private static String decide(Given given) {
         return brief(RefundPolicy.decide(
-                Story.of(given.story()).facts(),
+                CallHistory.of(given.history()).facts(),
                 outcome(given.outcome()),
                 contract(given.contract()),
-                Story.at(given.now())));
+                CallHistory.at(given.now())));
     }
 
     private static ProviderContract contract(String name) {
@@ -124,12 +124,13 @@ class RefundPolicyTest {
         "not_sent, 'claim-send 0, claim-send 900000'",
         "not_found, 'look-up 0 not_found, look-up 900000 not_found'"
     })
-    void pause_uses_up_none_of_the_time_for_trying(String heard, String story) {
-        Story told = Story.of(story);
+    void pause_uses_up_none_of_the_time_for_trying(String heard, String history) {
+        CallHistory told = CallHistory.of(history);
         ProviderOutcome outcome = outcome(heard);
-        assertThat(RefundPolicy.decide(told.facts(), outcome, Contracts.USUAL, Story.at(900_001)))
+        assertThat(RefundPolicy.decide(told.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))
                 .isInstanceOf(Decision.Review.class);
-        assertThat(RefundPolicy.decide(told.facts(Story.at(899_000)), outcome, Contracts.USUAL, Story.at(900_001)))
+        assertThat(RefundPolicy.decide(
+                        told.facts(CallHistory.at(899_000)), outcome, Contracts.USUAL, CallHistory.at(900_001)))
                 .isInstanceOf(Reschedule.class);
     }
 
@@ -142,10 +143,10 @@ class RefundPolicyTest {
         "send 0 declined, REPLAYS_ACCEPTED, false",
         "send 0 declined, REPLAYS_EVERY_ANSWER, true"
     })
-    void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String story, Resend resend, boolean inDoubt) {
+    void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String history, Resend resend, boolean inDoubt) {
         ProviderContract contract = Contracts.resending(resend);
-        RefundFacts facts = Story.of(story).facts();
-        Instant end = Story.START.plus(contract.resendWindow());
+        RefundFacts facts = CallHistory.of(history).facts();
+        Instant end = CallHistory.START.plus(contract.resendWindow());
 
         assertThat(facts.isKeyTooOld(contract, end.minusNanos(1000))).isFalse();
         assertThat(facts.isKeyTooOld(contract, end)).isEqualTo(inDoubt);

@@ -53,14 +53,14 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void nobody_can_add_a_row() {
+    void the_table_is_immutable() {
         Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
 
         assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
-    void a_closed_state_is_left_only_by_the_bounce_and_by_a_person_with_proof() {
+    void a_closed_state_is_left_only_by_a_return_or_an_operator_with_proof() {
         assertThat(rows())
                 .filteredOn(row -> row.from() != null && row.from().isClosed())
                 .containsExactlyInAnyOrder(
@@ -91,7 +91,7 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_caller_hears_of_acceptance_review_and_every_end(Row row) {
+    void acceptance_review_and_every_end_have_an_event(Row row) {
         boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
         String ofState = told ? "refund." + row.to().word() : null;
         assertThat(row.event()).isEqualTo(row.cause() == Cause.ACCEPTED ? "refund.accepted" : ofState);

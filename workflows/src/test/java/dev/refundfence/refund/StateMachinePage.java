@@ -19,12 +19,12 @@ final class StateMachinePage {
         return """
                 # The states of a refund
 
-                Generated from `RefundTransitions`; a test fails if it differs. To write it anew:
+                Generated from `RefundTransitions`; a test fails if it differs. To regenerate it:
 
                     %s
 
-                Every change leaves one row in `refund_transitions`, in the transaction that makes it. What the causes mean stands at
-                `Cause`, what the states mean at `RefundState`. States that nothing leads to yet: %s.
+                Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `Cause` document
+                the states and causes. Unreachable states: %s.
 
                 ```mermaid
                 stateDiagram-v2
@@ -73,7 +73,7 @@ final class StateMachinePage {
         return names.isEmpty() ? "none" : names;
     }
 
-    /** A closed state that something leads to is an end of the story. */
+    /** Every reachable closed state is drawn as an end state. */
     private static String ends(List<Row> rows) {
         return rows.stream()
                 .map(Row::to)

@@ -23,33 +23,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A closed refund is undone by the provider's own word about that very refund, and by nothing else. */
+/** Only proof about the same refund reverses a closed one. */
 class VerifyPolicyTest {
 
     private static final Instant TOLD_AT = Instant.parse("2026-12-01T10:00:00Z");
     private static final Instant SOON = TOLD_AT.plusSeconds(1);
-    private static final Failed BOUNCE = new Failed("re_1", "account_closed");
+    private static final Failed RETURN = new Failed("re_1", "account_closed");
 
     @Test
-    void a_success_whose_look_up_says_that_it_failed_has_bounced() {
-        assertThat(decide(RefundState.SUCCEEDED, BOUNCE)).isEqualTo(new Returned("account_closed"));
+    void a_success_whose_look_up_says_that_it_failed_is_returned() {
+        assertThat(decide(RefundState.SUCCEEDED, RETURN)).isEqualTo(new Returned("account_closed"));
     }
 
     @Test
-    void a_bounce_that_was_proven_elsewhere_needs_no_second_word() {
-        assertThat(decide(RefundState.SUCCEEDED, new Unknown("timeout"), BOUNCE))
+    void a_return_that_was_proven_elsewhere_needs_no_second_proof() {
+        assertThat(decide(RefundState.SUCCEEDED, new Unknown("timeout"), RETURN))
                 .isEqualTo(new Returned("account_closed"));
     }
 
     @Test
-    void a_look_up_that_still_finds_the_success_and_a_proof_against_it_are_not_weighed_against_each_other() {
-        assertThat(decide(RefundState.SUCCEEDED, new Succeeded("re_1"), BOUNCE)).isInstanceOf(Unconfirmed.class);
+    void a_look_up_that_still_finds_the_success_leaves_a_proof_against_it_unconfirmed() {
+        assertThat(decide(RefundState.SUCCEEDED, new Succeeded("re_1"), RETURN)).isInstanceOf(Unconfirmed.class);
     }
 
     @ParameterizedTest
     @MethodSource
-    void nothing_else_undoes_a_success(ProviderOutcome heard) {
-        assertThat(decide(RefundState.SUCCEEDED, heard)).isInstanceOf(Unconfirmed.class);
+    void nothing_else_undoes_a_success(ProviderOutcome lookUp) {
+        assertThat(decide(RefundState.SUCCEEDED, lookUp)).isInstanceOf(Unconfirmed.class);
     }
 
     static List<ProviderOutcome> nothing_else_undoes_a_success() {
@@ -62,33 +62,33 @@ class VerifyPolicyTest {
                 new Unknown("timeout"));
     }
 
-    /** Whatever the look-up says: it may see one of the two only, and a bounce of the one leaves the money of the other gone. */
+    /** Whatever the look-up shows: it may see only one success, and returning that one leaves the other paid. */
     @ParameterizedTest
     @MethodSource
-    void a_success_under_another_id_is_money_that_moved_twice(ProviderOutcome heard) {
+    void a_success_under_another_id_is_money_that_moved_twice(ProviderOutcome lookUp) {
         Closed booked = new Closed(RefundState.SUCCEEDED, "re_1", 1, TOLD_AT, List.of("re_1", "re_2"));
-        assertThat(VerifyPolicy.decide(booked, new Evidence(heard, List.of(), List.of()), Contracts.USUAL, SOON))
+        assertThat(VerifyPolicy.decide(booked, new Evidence(lookUp, List.of(), List.of()), Contracts.USUAL, SOON))
                 .isEqualTo(new PaidTwice());
     }
 
     static List<ProviderOutcome> a_success_under_another_id_is_money_that_moved_twice() {
-        return List.of(new Succeeded("re_1"), new Unknown("timeout"), BOUNCE);
+        return List.of(new Succeeded("re_1"), new Unknown("timeout"), RETURN);
     }
 
     @Test
     void a_success_that_is_proven_to_have_failed_is_none_unless_the_provider_executes_it_again() {
-        List<ProviderOutcome> told = List.of(new Succeeded("re_1"), new Succeeded("re_2"), BOUNCE);
-        assertThat(VerifyPolicy.successes(told, List.of(BOUNCE), Contracts.USUAL))
+        List<ProviderOutcome> evidence = List.of(new Succeeded("re_1"), new Succeeded("re_2"), RETURN);
+        assertThat(VerifyPolicy.successes(evidence, List.of(RETURN), Contracts.USUAL))
                 .containsExactly("re_2");
-        assertThat(VerifyPolicy.successes(told, List.of(), Contracts.USUAL))
+        assertThat(VerifyPolicy.successes(evidence, List.of(), Contracts.USUAL))
                 .as("a hint is no proof")
                 .containsExactlyInAnyOrder("re_1", "re_2");
-        assertThat(VerifyPolicy.successes(told, List.of(BOUNCE), Contracts.resending(Resend.EXECUTES_FAILED_AGAIN)))
+        assertThat(VerifyPolicy.successes(evidence, List.of(RETURN), Contracts.resending(Resend.EXECUTES_FAILED_AGAIN)))
                 .containsExactlyInAnyOrder("re_1", "re_2");
     }
 
     @Test
-    void a_failure_whose_money_moved_is_confirmed_for_a_person() {
+    void a_failure_whose_money_moved_is_confirmed_for_an_operator() {
         assertThat(decide(RefundState.FAILED, new Succeeded("re_9"))).isEqualTo(new Confirmed());
         assertThat(decide(RefundState.FAILED, new Unknown("timeout"), new Succeeded("re_9")))
                 .isEqualTo(new Confirmed());
@@ -99,17 +99,17 @@ class VerifyPolicyTest {
         assertThat(decide(RefundState.FAILED, new NotFound("by_key"))).isInstanceOf(Unconfirmed.class);
     }
 
-    /** It was paid, its answer was lost, and its money was back before it was looked up. */
+    /** It was paid, the reply was lost, and it was returned before the look-up. */
     @Test
-    void a_success_that_failed_since_is_older_news() {
+    void a_success_that_failed_since_is_outdated() {
         assertThat(failedSince(new Succeeded("re_1"), Contracts.USUAL)).isEqualTo(new Refuted());
-        assertThat(decide(RefundState.FAILED, BOUNCE, new Succeeded("re_1"))).isEqualTo(new Refuted());
+        assertThat(decide(RefundState.FAILED, RETURN, new Succeeded("re_1"))).isEqualTo(new Refuted());
     }
 
     @Test
     void the_failure_of_one_refund_says_nothing_of_anothers_success() {
         assertThat(failedSince(new Succeeded("re_2"), Contracts.USUAL)).isInstanceOf(Unconfirmed.class);
-        assertThat(decide(RefundState.FAILED, BOUNCE, new Succeeded("re_2"))).isEqualTo(new Confirmed());
+        assertThat(decide(RefundState.FAILED, RETURN, new Succeeded("re_2"))).isEqualTo(new Confirmed());
     }
 
     @Test
@@ -120,7 +120,7 @@ class VerifyPolicyTest {
 
     private static VerifyDecision failedSince(ProviderOutcome hint, ProviderContract contract) {
         Closed failed = new Closed(RefundState.FAILED, null, 1, TOLD_AT, List.of());
-        return VerifyPolicy.decide(failed, new Evidence(BOUNCE, List.of(), List.of(hint)), contract, SOON);
+        return VerifyPolicy.decide(failed, new Evidence(RETURN, List.of(), List.of(hint)), contract, SOON);
     }
 
     @Test
@@ -130,23 +130,23 @@ class VerifyPolicyTest {
     }
 
     @Test
-    void what_nobody_confirmed_within_the_budget_is_given_up_and_told_to_a_person() {
+    void evidence_unconfirmed_within_the_time_limit_is_given_up() {
         Instant end = TOLD_AT.plus(Contracts.UNKNOWN_FOR);
         assertThat(unconfirmed(1, end.minusNanos(1_000))).isInstanceOf(Unconfirmed.class);
         assertThat(unconfirmed(1, end)).isEqualTo(new GivenUp());
     }
 
     @Test
-    void the_budget_of_evidence_that_is_weighed_by_now_does_not_end() {
+    void the_time_limit_does_not_apply_to_evidence_that_was_read() {
         Closed nothingLeft = new Closed(RefundState.SUCCEEDED, "re_1", 1, null, List.of("re_1"));
-        Evidence told = new Evidence(new NotFound("by_key"), List.of(), List.of());
-        assertThat(VerifyPolicy.decide(nothingLeft, told, Contracts.USUAL, TOLD_AT.plusSeconds(1_000_000)))
+        Evidence evidence = new Evidence(new NotFound("by_key"), List.of(), List.of());
+        assertThat(VerifyPolicy.decide(nothingLeft, evidence, Contracts.USUAL, TOLD_AT.plusSeconds(1_000_000)))
                 .isInstanceOf(Unconfirmed.class);
     }
 
-    private static VerifyDecision decide(RefundState closedAs, ProviderOutcome heard, ProviderOutcome... proofs) {
+    private static VerifyDecision decide(RefundState closedAs, ProviderOutcome lookUp, ProviderOutcome... proofs) {
         Closed closed = new Closed(closedAs, closedAs == RefundState.SUCCEEDED ? "re_1" : null, 1, TOLD_AT, List.of());
-        return VerifyPolicy.decide(closed, new Evidence(heard, List.of(proofs), List.of()), Contracts.USUAL, SOON);
+        return VerifyPolicy.decide(closed, new Evidence(lookUp, List.of(proofs), List.of()), Contracts.USUAL, SOON);
     }
 
     private static VerifyDecision unconfirmed(int lookUps, Instant now) {
@@ -158,11 +158,11 @@ class VerifyPolicyTest {
     @Test
     void a_look_up_for_a_change_does_not_take_off_a_reported_failure() {
         var booked = new VerifyPolicy.Closed(RefundState.SUCCEEDED, "re_1", 1, null, List.of("re_1"));
-        var told = new VerifyPolicy.Evidence(
+        var evidence = new VerifyPolicy.Evidence(
                 new ProviderOutcome.Succeeded("re_1"),
                 List.of(),
                 List.of(ProviderEvent.CHANGED, new ProviderOutcome.Failed("re_1", "closed")));
-        assertThat(VerifyPolicy.decide(booked, told, ProviderContract.SILENT, Story.START))
+        assertThat(VerifyPolicy.decide(booked, evidence, ProviderContract.SILENT, CallHistory.START))
                 .isInstanceOf(VerifyDecision.Unconfirmed.class);
     }
 }

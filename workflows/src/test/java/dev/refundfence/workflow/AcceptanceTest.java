@@ -1,11 +1,11 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.accepted;
-import static dev.refundfence.workflow.Given.away;
-import static dev.refundfence.workflow.Given.conflict;
-import static dev.refundfence.workflow.Given.inReview;
-import static dev.refundfence.workflow.Given.refused;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.accepted;
+import static dev.refundfence.workflow.ActivityResults.conflict;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an order service hears, through its own client with Temporal's default converter. */
+/** The results that an order service gets, through its own client with Temporal's default converter. */
 @Tag("service")
 @Timeout(60)
 class AcceptanceTest {
@@ -32,47 +32,47 @@ class AcceptanceTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
     void a_request_and_its_repeat_are_answered_while_the_provider_is_silent() throws Exception {
         script.block("send");
 
-        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
         script.awaitStep("send");
-        assertThat(stage.request()).isEqualTo(new Acceptance.AlreadyAccepted("ready"));
-        stage.assertAnsweredBeforeTheClaim();
+        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("ready"));
+        fixture.assertAnsweredBeforeTheClaim();
 
         script.release("send");
-        assertThat(stage.await()).isEqualTo(new RefundResult("succeeded", "re_1", null));
-        assertThat(stage.request()).isInstanceOf(Acceptance.AlreadyAccepted.class);
+        assertThat(fixture.await()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.request()).isInstanceOf(Acceptance.AlreadyAccepted.class);
         assertThat(script.steps()).containsOnlyOnce("send");
     }
 
     @Test
-    void nobody_hears_accepted_before_the_refund_is_stored() throws Exception {
-        script.on("accept", away(DAY));
-        var request = Beside.start(stage::request);
+    void accepted_is_not_returned_before_the_refund_is_stored() throws Exception {
+        script.on("accept", databaseDown(DAY));
+        var request = BackgroundCall.start(fixture::request);
         script.awaitStep("accept");
-        stage.awaitEvent(HistoryEvent::hasTimerStartedEventAttributes);
+        fixture.awaitEvent(HistoryEvent::hasTimerStartedEventAttributes);
 
-        assertThat(stage.events(HistoryEvent::hasWorkflowExecutionUpdateCompletedEventAttributes))
+        assertThat(fixture.events(HistoryEvent::hasWorkflowExecutionUpdateCompletedEventAttributes))
                 .isEmpty();
         assertThat(script.steps()).containsExactly("accept");
 
         // The waiting client starts another run, whose database is back.
-        stage.newest().terminate("the test says so");
+        fixture.newest().terminate("the test says so");
         assertThat(request.answer()).isEqualTo(new Acceptance.Accepted());
         assertThat(script.asked("accept")).hasSize(2);
     }
 
     @Test
     void a_malformed_order_and_one_that_only_names_a_refund_are_refused_without_a_call() {
-        assertThat(stage.refunds.request(RefundOrder.of("shop", "order 1", "pay-1001", 1250, "EUR")))
+        assertThat(fixture.refunds.request(RefundOrder.of("shop", "order 1", "pay-1001", 1250, "EUR")))
                 .isInstanceOfSatisfying(
                         Acceptance.Refused.class,
                         r -> assertThat(r.code()).isEqualTo(RefusalCode.IDEMPOTENCY_KEY_INVALID));
-        assertThat(stage.refunds.request(RefundOrder.stored("shop", stage.key)))
+        assertThat(fixture.refunds.request(RefundOrder.stored("shop", fixture.key)))
                 .isInstanceOfSatisfying(
                         Acceptance.Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.BODY_INVALID));
         assertThat(script.steps()).isEmpty();
@@ -83,71 +83,72 @@ class AcceptanceTest {
         AcceptAnswer refusal = refused(RefusalCode.EXCEEDS_REFUNDABLE);
         script.on("accept", refusal).on("recall", refusal);
 
-        assertThat(stage.request())
+        assertThat(fixture.request())
                 .isEqualTo(new Acceptance.Refused(RefusalCode.EXCEEDS_REFUNDABLE, "refused by the script"));
-        assertThat(stage.result()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
-        assertThat(stage.status()).isEqualTo(new RefundView("failed", null, 0, "exceeds_refundable", null));
+        assertThat(fixture.result()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
+        assertThat(fixture.status()).isEqualTo(new RefundView("failed", null, 0, "exceeds_refundable", null));
     }
 
     @Test
-    void a_refusal_that_is_not_stored_is_judged_anew_when_asked_again() {
+    void a_refusal_that_is_not_stored_is_evaluated_anew_when_asked_again() {
         script.on("accept", refused(RefusalCode.PAYMENT_UNKNOWN), refused(RefusalCode.PAYMENT_UNKNOWN));
 
-        assertThat(stage.request()).isInstanceOf(Acceptance.Refused.class);
-        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
+        assertThat(fixture.request()).isInstanceOf(Acceptance.Refused.class);
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
     }
 
     @Test
     void another_refund_under_the_same_key_is_a_conflict_while_the_first_goes_on() {
         script.on("accept", accepted(), conflict()).block("claim");
-        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
 
-        assertThat(stage.refunds.request(stage.order(999)))
+        assertThat(fixture.refunds.request(fixture.order(999)))
                 .isInstanceOfSatisfying(
                         Acceptance.Conflict.class, c -> assertThat(c.message()).contains("aaaaaaaa", "bbbbbbbb"));
         script.release("claim");
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @Test
     void a_run_whose_own_order_was_refused_carries_out_the_one_that_was_stored_meanwhile() {
-        script.on("accept", away(Duration.ofSeconds(1)));
+        script.on("accept", databaseDown(Duration.ofSeconds(1)));
         Function<RefundOrder, AcceptAnswer> judge =
-                order -> order.equals(stage.order) ? accepted() : refused(RefusalCode.AMOUNT_INVALID);
+                order -> order.equals(fixture.order) ? accepted() : refused(RefusalCode.AMOUNT_INVALID);
         script.on("accept", judge, judge);
-        stage.start(stage.order(0));
+        fixture.start(fixture.order(0));
         script.awaitStep("accept");
 
-        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @Test
     void a_run_that_is_done_waits_for_the_answer_to_its_last_caller() {
-        script.on("accept", accepted(), away(Duration.ofSeconds(1)), conflict()).block("claim");
-        stage.request();
-        var last = stage.newest()
-                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, stage.order(999), null);
+        script.on("accept", accepted(), databaseDown(Duration.ofSeconds(1)), conflict())
+                .block("claim");
+        fixture.request();
+        var last = fixture.newest()
+                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order(999), null);
         script.release("claim");
 
         assertThat(last.getResult().answer()).isEqualTo("conflict");
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @Test
     void a_refund_that_was_stored_before_is_already_accepted() {
         script.stored(inReview());
 
-        assertThat(stage.request()).isEqualTo(new Acceptance.AlreadyAccepted("manual_review"));
+        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("manual_review"));
     }
 
     @Test
-    void only_the_first_update_that_one_acceptance_answers_hears_accepted() {
+    void only_the_first_update_of_one_acceptance_gets_accepted() {
         script.block("claim");
-        stage.request();
+        fixture.request();
 
-        assertThat(stage.newest()
-                        .update("accept", AcceptResult.class, stage.order, null)
+        assertThat(fixture.newest()
+                        .update("accept", AcceptResult.class, fixture.order, null)
                         .answer())
                 .isEqualTo("already_accepted");
     }

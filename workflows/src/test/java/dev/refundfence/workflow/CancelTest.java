@@ -1,14 +1,14 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.away;
-import static dev.refundfence.workflow.Given.contradicted;
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.succeeded;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
-import static dev.refundfence.workflow.Stage.until;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.contradicted;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallReport.Verdict;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An order service takes a refund back; Temporal's own cancel does not. */
+/** An order service can cancel a refund; Temporal's own cancel request cannot. */
 @Tag("service")
 @Timeout(60)
 class CancelTest {
@@ -42,42 +42,42 @@ class CancelTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
     void a_cancel_that_starts_the_run_comes_before_the_claim() {
         script.stored(due());
 
-        assertThat(stage.cancel()).isEqualTo(new Cancellation.Cancelled());
-        assertThat(stage.result()).isEqualTo(new RefundResult("cancelled", null, null));
-        assertThat(script.asked("cancel")).containsExactly(RefundOrder.stored("shop", stage.key));
+        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
+        assertThat(script.asked("cancel")).containsExactly(RefundOrder.stored("shop", fixture.key));
     }
 
     @Test
     void no_claim_overtakes_a_cancel_that_waits_for_the_database() {
-        script.stored(due()).on("cancel", away(Duration.ofMillis(200)));
+        script.stored(due()).on("cancel", databaseDown(Duration.ofMillis(200)));
 
-        assertThat(stage.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
         assertThat(script.steps()).containsExactly("cancel", "cancel", "claim");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"PAUSED", "NEEDS_GATE"})
     void a_refund_that_waits_is_cancelled_and_its_run_ends_at_once(Result why) {
-        script.on("claim", unclaimed(why, due().delayed(DAY, null))).on("gate", away(DAY));
-        stage.startEagerly();
-        stage.awaitRest();
+        script.on("claim", unclaimed(why, due().delayed(DAY, null))).on("gate", databaseDown(DAY));
+        fixture.startEagerly();
+        fixture.awaitIdle();
 
-        assertThat(stage.cancel()).isEqualTo(new Cancellation.Cancelled());
-        assertThat(stage.result().state()).isEqualTo("cancelled");
+        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Cancelled());
+        assertThat(fixture.result().state()).isEqualTo("cancelled");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnOrder) {
-        script.on("accept", away(DAY)).on("claim", away(DAY));
-        WorkflowStub run = stage.start(ofTheRunsOwnOrder ? stage.order : RefundOrder.stored("shop", stage.key));
-        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, stage.order, null);
+        script.on("accept", databaseDown(DAY)).on("claim", databaseDown(DAY));
+        WorkflowStub run = fixture.start(ofTheRunsOwnOrder ? fixture.order : RefundOrder.stored("shop", fixture.key));
+        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order, null);
 
         run.startUpdate("cancel", WorkflowUpdateStage.ACCEPTED, CancelResult.class, "signature");
 
@@ -103,37 +103,37 @@ class CancelTest {
             CancelAnswer answer, Cancellation expected) {
         script.stored(waiting(Duration.ZERO)).on("cancel", answer).block("reconcile");
 
-        assertThat(stage.cancel()).isEqualTo(expected);
-        stage.assertAnsweredBeforeTheClaim();
+        assertThat(fixture.cancel()).isEqualTo(expected);
+        fixture.assertAnsweredBeforeTheClaim();
         script.awaitStep("reconcile");
     }
 
     @Test
     void temporals_cancel_is_refused_and_no_run_ends_as_cancelled() {
-        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), away(Duration.ofMillis(600)));
-        String first = stage.start(stage.order).getExecution().getRunId();
-        stage.awaitRest();
+        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), databaseDown(Duration.ofMillis(600)));
+        String first = fixture.start(fixture.order).getExecution().getRunId();
+        fixture.awaitIdle();
 
-        stage.newest().cancel();
-        until(() -> stage.memo("now").startsWith(RefundStarts.CANCEL_REFUSED));
+        fixture.newest().cancel();
+        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED));
         assertThat(script.steps()).containsExactly("accept", "claim");
-        stage.wake();
+        fixture.wake();
 
-        until(() -> !stage.newest().describe().getExecution().getRunId().equals(first));
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        until(() -> !fixture.newest().describe().getExecution().getRunId().equals(first));
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).endsWith("reconcile", "complete", "claim");
     }
 
     @Test
     void temporals_cancel_does_not_interrupt_a_call() {
-        script.stored(due()).block("send").on("send", heard(Verdict.MANUAL_REVIEW));
-        stage.startEagerly();
+        script.stored(due()).block("send").on("send", report(Verdict.MANUAL_REVIEW));
+        fixture.startEagerly();
         script.awaitStep("send");
 
-        stage.newest().cancel();
+        fixture.newest().cancel();
         script.release("send");
 
-        until(() -> stage.memo("now").startsWith(RefundStarts.CANCEL_REFUSED + " Now manual_review"));
-        assertThat(stage.newest().describe().getCloseTime()).isNull();
+        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED + " Now manual_review"));
+        assertThat(fixture.newest().describe().getCloseTime()).isNull();
     }
 }

@@ -1,11 +1,11 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.away;
-import static dev.refundfence.workflow.Given.inReview;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
-import static dev.refundfence.workflow.Stage.until;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.ClaimAnswer.Result;
@@ -26,27 +26,27 @@ class ContinueAsNewTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @ParameterizedTest
     @EnumSource(names = {"IN_REVIEW", "NEEDS_GATE"})
     void the_new_run_knows_its_refund_and_waits_on(Result why) {
-        script.on("claim", unclaimed(why, inReview())).on("gate", away(DAY));
-        WorkflowStub first = stage.start(stage.order);
-        stage.awaitRest();
+        script.on("claim", unclaimed(why, inReview())).on("gate", databaseDown(DAY));
+        WorkflowStub first = fixture.start(fixture.order);
+        fixture.awaitIdle();
 
         // The server asks for a new run at 4 MiB of history.
         for (int call = 0; call < 4; call++) {
-            stage.newest().signal("wake", "x".repeat(1_100_000));
+            fixture.newest().signal("wake", "x".repeat(1_100_000));
         }
-        until(() -> !stage.newest().describe().getExecution().equals(first.getExecution()));
-        stage.awaitRest();
+        until(() -> !fixture.newest().describe().getExecution().equals(first.getExecution()));
+        fixture.awaitIdle();
         script.stored(waiting(Duration.ZERO));
-        stage.wake();
+        fixture.wake();
 
         assertThat(first.getResult(RefundResult.class).state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsOnlyOnce("accept");
-        assertThat(stage.history()
+        assertThat(fixture.history()
                         .getEvents()
                         .getFirst()
                         .getWorkflowExecutionStartedEventAttributes()

@@ -25,7 +25,8 @@ class GatePriorityTest {
 
     @Test
     void callers_take_turns() {
-        assertThat(GatePriority.of(Given.due(), "shop").getFairnessKey()).isEqualTo("shop");
+        assertThat(GatePriority.of(ActivityResults.due(), "shop").getFairnessKey())
+                .isEqualTo("shop");
     }
 
     private static int key(RefundState state, long attempt) {

@@ -1,7 +1,7 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.inReview;
-import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What goes around {@link RefundClient} ends in an answer. A workflow task that failed over it would block the refund of that id. */
+/** Malformed input that bypasses {@link RefundClient} gets a refusal. A failed workflow task would block the refund with that id. */
 @Tag("service")
 @Timeout(60)
 class MalformedInputTest {
@@ -30,7 +30,7 @@ class MalformedInputTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     static Stream<Object> orders() {
         return Stream.of(
@@ -48,13 +48,13 @@ class MalformedInputTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("orders")
     void a_run_that_is_started_with_it_ends_as_refused(Object order) {
-        assertThat(stage.start(order).getResult(RefundResult.class).state()).isEqualTo("refused");
+        assertThat(fixture.start(order).getResult(RefundResult.class).state()).isEqualTo("refused");
     }
 
     @Test
     void a_run_that_is_sent_it_refuses_it_and_goes_on() {
         script.stored(inReview());
-        WorkflowStub run = stage.start(stage.order);
+        WorkflowStub run = fixture.start(fixture.order);
 
         orders().forEach(order -> assertThat(
                         run.update("accept", AcceptResult.class, order, null).answer())
@@ -67,6 +67,6 @@ class MalformedInputTest {
         script.stored(waiting(Duration.ZERO));
         run.signal("wake", Map.of("state", "failed"));
 
-        assertThat(stage.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.heard;
+import static dev.refundfence.workflow.ActivityResults.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallReport.Verdict;
@@ -19,7 +19,7 @@ class OperatorViewTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.skippingTime(script);
+    private final WorkflowFixture fixture = WorkflowFixture.skippingTime(script);
 
     @Test
     void a_refund_in_review_can_be_found_by_its_attributes() {
@@ -38,8 +38,8 @@ class OperatorViewTest {
     void the_memo_says_it_all_while_no_worker_runs() {
         runInReview();
 
-        assertThat(stage.memo("refund")).isEqualTo("REFUND 12.50 EUR of pay-1001");
-        assertThat(stage.memo("now"))
+        assertThat(fixture.memo("refund")).isEqualTo("REFUND 12.50 EUR of pay-1001");
+        assertThat(fixture.memo("now"))
                 .isEqualTo("manual_review, attempt 1; asked: send attempt 1 to ledger, 12.50 EUR; "
                         + "heard: unknown: the connection was cut; decided: as the script says; "
                         + "next: a person's resolution, or new evidence");
@@ -52,9 +52,9 @@ class OperatorViewTest {
     }
 
     private WorkflowStub runInReview() {
-        script.on("send", heard(Verdict.MANUAL_REVIEW));
-        WorkflowStub run = stage.start(stage.order);
-        stage.awaitRest();
+        script.on("send", report(Verdict.MANUAL_REVIEW));
+        WorkflowStub run = fixture.start(fixture.order);
+        fixture.awaitIdle();
         return run;
     }
 }

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** An order service makes its payments known. */
+/** An order service registers its payments. */
 @Timeout(60)
 class PaymentTest {
 
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.skippingTime(script);
+    private final WorkflowFixture fixture = WorkflowFixture.skippingTime(script);
 
-    private final PaymentOrder payment = payment(stage.key);
+    private final PaymentOrder payment = payment(fixture.key);
 
     private static PaymentOrder payment(String id) {
         return new PaymentOrder("shop", id, "ledger", null, "wallet-1/debit-1", 5000, "EUR");
@@ -34,9 +34,9 @@ class PaymentTest {
         script.on("register", RegisterResult.of(RegisterResult.REGISTERED), RegisterResult.of(RegisterResult.SAME))
                 .on("register", RegisterResult.refused(PaymentRefusal.PAYMENT_CONFLICT, "another payment"));
 
-        assertThat(stage.refunds.register(payment)).isEqualTo(new Registration.Registered());
-        assertThat(stage.refunds.register(payment)).isEqualTo(new Registration.Same());
-        assertThat(stage.refunds.register(payment)).isEqualTo(new Registration.Conflict("another payment"));
+        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Registered());
+        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Same());
+        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Conflict("another payment"));
         assertThat(script.asked("register")).containsOnly(payment);
     }
 
@@ -44,20 +44,20 @@ class PaymentTest {
     void a_refusal_says_why() {
         script.on("register", RegisterResult.refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: none"));
 
-        assertThat(stage.refunds.register(payment))
+        assertThat(fixture.refunds.register(payment))
                 .isEqualTo(new Registration.Refused(PaymentRefusal.PROVIDER_UNKNOWN, "provider: none"));
     }
 
     @Test
     void a_malformed_payment_is_refused_without_a_call() {
-        assertThat(stage.refunds.register(payment("pay 1001")))
+        assertThat(fixture.refunds.register(payment("pay 1001")))
                 .isInstanceOfSatisfying(
                         Registration.Refused.class, r -> assertThat(r.code()).isEqualTo(PaymentRefusal.BODY_INVALID));
     }
 
     @Test
     void a_payment_that_cannot_be_read_is_refused_by_its_run() {
-        WorkflowStub run = stage.client.newUntypedWorkflowStub(
+        WorkflowStub run = fixture.client.newUntypedWorkflowStub(
                 "PaymentWorkflow",
                 WorkflowOptions.newBuilder().setTaskQueue(TaskQueues.REFUNDS).build());
         run.start(Map.of("capturedMinor", 12.5));

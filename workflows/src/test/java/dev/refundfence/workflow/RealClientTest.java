@@ -1,6 +1,6 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.succeeded;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.services.Ports;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a Temporal server does to an order service's client: it closes runs while they are asked, and it is away. */
+/** The client against a real Temporal server that closes runs during requests, or is unavailable. */
 @Tag("service")
 @Timeout(60)
 class RealClientTest {
@@ -31,19 +31,19 @@ class RealClientTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
     void of_two_hundred_identical_requests_at_once_one_is_the_first_and_one_send_is_made() throws Exception {
-        Stage.needsRealServer();
+        WorkflowFixture.needsRealServer();
 
-        List<Acceptance> answers = atOnce(200, Collections.nCopies(200, stage::request));
+        List<Acceptance> answers = atOnce(200, Collections.nCopies(200, fixture::request));
 
         assertThat(answers)
                 .containsOnlyOnce(new Acceptance.Accepted())
                 .filteredOn(new Acceptance.AlreadyAccepted("ready")::equals)
                 .hasSize(199);
-        assertThat(stage.await().state()).isEqualTo("succeeded");
+        assertThat(fixture.await().state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsOnlyOnce("accept", "send");
     }
 
@@ -52,7 +52,7 @@ class RealClientTest {
         script.stored(succeeded(1));
         // Each has another amount, so each is an update of its own to a run that ends as soon as it has answered.
         List<Callable<Acceptance>> all = IntStream.rangeClosed(1, 30)
-                .<Callable<Acceptance>>mapToObj(amount -> () -> stage.refunds.request(stage.order(amount)))
+                .<Callable<Acceptance>>mapToObj(amount -> () -> fixture.refunds.request(fixture.order(amount)))
                 .toList();
 
         // Fewer than the ten updates at once beyond which the server makes callers back off for seconds.
@@ -62,12 +62,12 @@ class RealClientTest {
     @Test
     void a_request_that_is_made_while_temporal_is_away_is_answered_when_it_is_back() throws Exception {
         int port = Ports.free();
-        WorkflowServiceStubs server = Stage.connect("127.0.0.1:" + port);
-        RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, stage.client.getOptions()));
-        var request = Beside.start(() -> shop.request(stage.order)).isIn("executeMultiOperation");
+        WorkflowServiceStubs server = WorkflowFixture.connect("127.0.0.1:" + port);
+        RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, fixture.client.getOptions()));
+        var request = BackgroundCall.start(() -> shop.request(fixture.order)).isIn("executeMultiOperation");
 
-        Door door = Door.open(port, TemporalServer.shared().address());
-        try (door) {
+        TcpProxy proxy = TcpProxy.open(port, TemporalServer.shared().address());
+        try (proxy) {
             assertThat(request.answer()).isEqualTo(new Acceptance.Accepted());
         } finally {
             server.shutdownNow();

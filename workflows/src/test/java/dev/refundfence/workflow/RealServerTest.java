@@ -1,7 +1,7 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.ClaimAnswer.Result;
@@ -23,27 +23,28 @@ class RealServerTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @ParameterizedTest
     @EnumSource
-    void the_path_ends_as_it_should(Path path) throws IOException {
-        path.walk(script, stage);
+    void the_path_ends_as_it_should(RecordedScenario path) throws IOException {
+        path.walk(script, fixture);
 
-        assertThat(stage.result().state()).isEqualTo(path.state);
+        assertThat(fixture.result().state()).isEqualTo(path.state);
         String folder = System.getProperty("histories.record", "");
         if (!folder.isEmpty()) {
             Files.writeString(
-                    java.nio.file.Path.of(folder, path.file()), stage.history().toJson(true) + "\n");
+                    java.nio.file.Path.of(folder, path.file()),
+                    fixture.history().toJson(true) + "\n");
         }
     }
 
     @Test
     void claims_wait_at_the_gate_by_their_turn_and_their_caller() {
         script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
-        stage.run();
+        fixture.run();
 
-        assertThat(stage.events(HistoryEvent::hasActivityTaskScheduledEventAttributes))
+        assertThat(fixture.events(HistoryEvent::hasActivityTaskScheduledEventAttributes))
                 .map(event -> event.getActivityTaskScheduledEventAttributes().getPriority())
                 .map(turn -> turn.getPriorityKey() + " " + turn.getFairnessKey())
                 .containsExactly("3 shop");

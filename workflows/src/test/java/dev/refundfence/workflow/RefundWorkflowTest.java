@@ -1,20 +1,20 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.applied;
-import static dev.refundfence.workflow.Given.away;
-import static dev.refundfence.workflow.Given.claimed;
-import static dev.refundfence.workflow.Given.contradicted;
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.failed;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.refused;
-import static dev.refundfence.workflow.Given.returned;
-import static dev.refundfence.workflow.Given.running;
-import static dev.refundfence.workflow.Given.succeeded;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
-import static dev.refundfence.workflow.Stage.until;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.applied;
+import static dev.refundfence.workflow.ActivityResults.claimed;
+import static dev.refundfence.workflow.ActivityResults.contradicted;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.failed;
+import static dev.refundfence.workflow.ActivityResults.refused;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.returned;
+import static dev.refundfence.workflow.ActivityResults.running;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Attempt;
@@ -38,14 +38,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The loop: what follows each answer of a claim, a call and a write. */
+/** The main loop: what follows each result of a claim, a call and a write. */
 @Timeout(60)
 class RefundWorkflowTest {
 
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.skippingTime(script);
+    private final WorkflowFixture fixture = WorkflowFixture.skippingTime(script);
 
     @Test
     void a_refund_that_is_answered_at_once_takes_one_claim_and_one_call() {
@@ -58,8 +58,8 @@ class RefundWorkflowTest {
 
     @Test
     void a_lost_reply_is_looked_up_until_it_is_known_and_never_sent_again() {
-        script.on("send", heard(Verdict.RESCHEDULE))
-                .on("reconcile", heard(Verdict.RESCHEDULE))
+        script.on("send", report(Verdict.RESCHEDULE))
+                .on("reconcile", report(Verdict.RESCHEDULE))
                 .on("reschedule", applied(waiting(DAY)), applied(waiting(DAY)));
 
         succeedsAfter(
@@ -70,14 +70,14 @@ class RefundWorkflowTest {
 
     @Test
     void a_definite_refusal_fails_the_refund() {
-        script.on("send", heard(Verdict.FAIL));
+        script.on("send", report(Verdict.FAIL));
 
-        assertThat(stage.run()).isEqualTo(new RefundResult("failed", null, "no_such_debit"));
+        assertThat(fixture.run()).isEqualTo(new RefundResult("failed", null, "no_such_debit"));
     }
 
     @Test
     void what_the_write_did_counts_and_not_its_name() {
-        script.on("send", heard(Verdict.FAIL)).on("fail", applied(succeeded(1)));
+        script.on("send", report(Verdict.FAIL)).on("fail", applied(succeeded(1)));
 
         succeedsAfter("claim", "send", "fail");
     }
@@ -93,7 +93,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void without_room_in_the_budget_the_claim_is_taken_at_the_gate() {
+    void at_the_rate_limit_the_claim_is_taken_at_the_gate() {
         script.on("claim", unclaimed(Result.NEEDS_GATE, due()));
 
         succeedsAfter("claim", "gate", "send", "complete");
@@ -109,9 +109,9 @@ class RefundWorkflowTest {
     @ParameterizedTest
     @ValueSource(strings = {"accept", "claim", "gate", "complete"})
     void a_step_that_failed_is_asked_the_same_again(String step) {
-        script.on(step, away(Duration.ofMillis(1))).on("claim", unclaimed(Result.NEEDS_GATE, due()));
+        script.on(step, databaseDown(Duration.ofMillis(1))).on("claim", unclaimed(Result.NEEDS_GATE, due()));
 
-        assertThat(stage.run().state()).isEqualTo("succeeded");
+        assertThat(fixture.run().state()).isEqualTo("succeeded");
         assertThat(script.asked(step))
                 .hasSize(2)
                 .containsOnly(script.asked(step).getFirst());
@@ -128,7 +128,7 @@ class RefundWorkflowTest {
     @CsvSource({"send, reschedule", "complete, complete"})
     void a_step_that_hangs_is_given_up(String step, String next) {
         Script hangs = new Script();
-        try (Stage hanging = Stage.hanging(hangs, step)) {
+        try (WorkflowFixture hanging = WorkflowFixture.hanging(hangs, step)) {
             assertThat(hanging.run().state()).isEqualTo("succeeded");
             assertThat(hangs.steps()).containsSequence(step, next).containsOnlyOnce("send");
         }
@@ -136,7 +136,7 @@ class RefundWorkflowTest {
 
     @Test
     void a_call_that_was_superseded_writes_nothing_and_claims_again_at_once() {
-        script.on("send", heard(Verdict.SUPERSEDED));
+        script.on("send", report(Verdict.SUPERSEDED));
 
         succeedsAfter("claim", "send", "claim", "reconcile", "complete");
         assertThat(timers()).isEmpty();
@@ -148,7 +148,7 @@ class RefundWorkflowTest {
                 .on("claim", claimed(contradicted(succeeded(2), DAY)), unclaimed(Result.CLOSED, returned(3)))
                 .on("complete", WriteAnswer.SUPERSEDED);
 
-        assertThat(stage.run().state()).isEqualTo("returned");
+        assertThat(fixture.run().state()).isEqualTo("returned");
         assertThat(script.steps()).containsExactly("accept", "claim", "reconcile", "complete", "claim");
     }
 
@@ -161,18 +161,18 @@ class RefundWorkflowTest {
 
     @Test
     void a_review_stays_open_until_it_is_woken_and_resolved() {
-        script.on("send", heard(Verdict.MANUAL_REVIEW));
-        stage.start(stage.order);
-        stage.awaitRest();
-        Stage.skip(Duration.ofDays(30));
+        script.on("send", report(Verdict.MANUAL_REVIEW));
+        fixture.start(fixture.order);
+        fixture.awaitIdle();
+        WorkflowFixture.skip(Duration.ofDays(30));
         assertThat(script.steps()).endsWith("manualReview");
 
-        stage.wake();
+        fixture.wake();
         until(() -> script.asked("claim").size() == 2);
         script.stored(waiting(Duration.ZERO));
-        stage.wake();
+        fixture.wake();
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).endsWith("manualReview", "claim", "claim", "reconcile", "complete");
     }
 
@@ -180,10 +180,10 @@ class RefundWorkflowTest {
     void a_closed_refund_that_is_contradicted_keeps_its_run_until_that_is_settled() {
         script.on("complete", applied(contradicted(succeeded(1), DAY)))
                 .on("claim", claimed(running(NextAction.SEND, 1)), claimed(contradicted(succeeded(2), DAY)))
-                .on("reconcile", heard(Verdict.FAIL))
+                .on("reconcile", report(Verdict.FAIL))
                 .on("fail", applied(returned(2)));
 
-        assertThat(stage.run()).isEqualTo(new RefundResult("returned", "re_1", "account_closed"));
+        assertThat(fixture.run()).isEqualTo(new RefundResult("returned", "re_1", "account_closed"));
         assertThat(timers()).hasSize(1);
     }
 
@@ -194,7 +194,7 @@ class RefundWorkflowTest {
                 .on("claim", claimed(contradicted(refusal, DAY)))
                 .on("complete", applied(refusal));
 
-        assertThat(stage.run()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
+        assertThat(fixture.run()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
         assertThat(script.steps()).containsExactly("accept", "claim", "reconcile", "complete");
     }
 
@@ -206,12 +206,12 @@ class RefundWorkflowTest {
     }
 
     private void succeedsAfter(String... steps) {
-        assertThat(stage.run()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.run()).isEqualTo(new RefundResult("succeeded", "re_1", null));
         assertThat(script.steps().stream().skip(1)).containsExactly(steps);
     }
 
     private List<Duration> timers() {
-        return stage.events(HistoryEvent::hasTimerStartedEventAttributes).stream()
+        return fixture.events(HistoryEvent::hasTimerStartedEventAttributes).stream()
                 .map(event -> event.getTimerStartedEventAttributes().getStartToFireTimeout())
                 .map(time -> Duration.ofSeconds(time.getSeconds(), time.getNanos()))
                 .toList();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A refund waits for weeks: what a released version began, every later one must be able to go on with. */
+/** A refund may wait for weeks, so every later version must replay the histories of a released one. */
 class ReplayTest {
 
     @AutoClose
@@ -31,23 +31,23 @@ class ReplayTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_recorded_history_replays_with_the_code_of_today(Path path) throws Exception {
+    void a_recorded_history_replays_with_the_code_of_today(RecordedScenario path) throws Exception {
         replay(path, RefundWorkflowImpl.class);
     }
 
     @Test
     void a_history_does_not_replay_with_code_that_does_other_steps() {
-        assertThatThrownBy(() -> replay(Path.PAID_AT_ONCE, WaitsFirst.class))
+        assertThatThrownBy(() -> replay(RecordedScenario.PAID_AT_ONCE, WaitsFirst.class))
                 .hasStackTraceContaining("NonDeterministicException");
     }
 
-    private static void replay(Path path, Class<?> implementation) throws Exception {
+    private static void replay(RecordedScenario path, Class<?> implementation) throws Exception {
         Worker worker = ENVIRONMENT.newWorker(path + " " + implementation.getSimpleName());
         worker.registerWorkflowImplementationTypes(implementation);
         WorkflowReplayer.replayWorkflowExecutionFromResource("histories/0.1.0/" + path.file(), worker);
     }
 
-    /** What must never be released: it waits before it claims. */
+    /** An incompatible workflow: it waits before it claims. */
     public static final class WaitsFirst implements RefundWorkflow {
 
         @Override

@@ -1,19 +1,19 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.accepted;
-import static dev.refundfence.workflow.Given.alreadyAccepted;
-import static dev.refundfence.workflow.Given.applied;
-import static dev.refundfence.workflow.Given.cancelled;
-import static dev.refundfence.workflow.Given.claimed;
-import static dev.refundfence.workflow.Given.failed;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.inReview;
-import static dev.refundfence.workflow.Given.refused;
-import static dev.refundfence.workflow.Given.running;
-import static dev.refundfence.workflow.Given.succeeded;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
-import static dev.refundfence.workflow.Stage.until;
+import static dev.refundfence.workflow.ActivityResults.accepted;
+import static dev.refundfence.workflow.ActivityResults.alreadyAccepted;
+import static dev.refundfence.workflow.ActivityResults.applied;
+import static dev.refundfence.workflow.ActivityResults.cancelled;
+import static dev.refundfence.workflow.ActivityResults.claimed;
+import static dev.refundfence.workflow.ActivityResults.failed;
+import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.refused;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.running;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.WorkflowFixture.until;
 
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -41,8 +41,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Stands in for the activities of one refund. A step answers what the test wrote down; after that, as if the provider paid at once.
- * Steps go by their activity's name, except {@code gate} (a claim there) and {@code recall} (an accept that only names the refund).
+ * Fakes the activities of one refund. A step returns the scripted results first, and then acts as if the provider paid at once.
+ * Steps have their activity's name, except {@code gate} (a claim there) and {@code recall} (an accept that only names the
+ * refund).
  */
 final class Script {
     private record Asked(String step, Object request) {}
@@ -52,7 +53,7 @@ final class Script {
     private final List<Asked> asked = new ArrayList<>();
     private RefundStatus row;
 
-    /** What {@code step} answers next, one by one. A {@link Function} gets the last argument; an exception or error is thrown. */
+    /** Queues the results of {@code step}. A {@link Function} gets the last argument; an exception or error is thrown. */
     synchronized Script on(String step, Object... next) {
         answers.computeIfAbsent(step, s -> new ArrayDeque<>()).addAll(Arrays.asList(next));
         return this;
@@ -109,7 +110,7 @@ final class Script {
         return answer;
     }
 
-    @SuppressWarnings("unchecked") // The test that wrote a function knows what its step is asked.
+    @SuppressWarnings("unchecked") // The test that supplies a function knows its step's argument type.
     private Object next(String step, Object request) {
         Object next = answers.getOrDefault(step, new ArrayDeque<>()).poll();
         return switch (next) {
@@ -127,7 +128,7 @@ final class Script {
             case "recall" -> row == null ? refused(RefusalCode.NOT_FOUND) : alreadyAccepted(row);
             case "cancel" -> cancel();
             case "claim", "gate" -> claim((UUID) request);
-            case "send", "reconcile" -> heard(Verdict.COMPLETE);
+            case "send", "reconcile" -> report(Verdict.COMPLETE);
             case "complete" -> applied(succeeded(row.attempt().number()));
             case "reschedule" -> applied(waiting(Duration.ZERO));
             case "fail" -> applied(failed(row.attempt().number(), "no_such_debit"));

@@ -1,14 +1,14 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.conflict;
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.refused;
-import static dev.refundfence.workflow.Given.returned;
-import static dev.refundfence.workflow.Given.succeeded;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.conflict;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.refused;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.returned;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallReport.Verdict;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whenever a wake-up call arrives, a claim follows it. */
+/** A claim follows every wake signal, whenever it arrives. */
 @Tag("service")
 @Timeout(60)
 class WakeUpTest {
@@ -32,17 +32,17 @@ class WakeUpTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
     void it_ends_a_wait() {
         script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)));
-        stage.startEagerly();
-        stage.awaitRest();
+        fixture.startEagerly();
+        fixture.awaitIdle();
 
-        stage.wake();
+        fixture.wake();
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @ParameterizedTest
@@ -51,8 +51,8 @@ class WakeUpTest {
         script.stored(due())
                 .on("claim", closed ? unclaimed(Result.CLOSED, succeeded(1)) : unclaimed(Result.NOT_DUE, waiting(DAY)))
                 .block("claim");
-        // After an update the claim is an ordinary activity, so the run hears the signal before the claim's answer.
-        stage.request();
+        // After an update the claim is an ordinary activity, so the run receives the signal before the claim's result.
+        fixture.request();
 
         changeAndWakeDuring("claim");
     }
@@ -60,52 +60,52 @@ class WakeUpTest {
     @ParameterizedTest
     @CsvSource({"COMPLETE, complete", "MANUAL_REVIEW, manualReview"})
     void it_is_kept_during_the_last_write_before_the_end_or_a_wait(Verdict verdict, String write) {
-        script.stored(due()).on("send", heard(verdict)).block(write);
-        stage.startEagerly();
+        script.stored(due()).on("send", report(verdict)).block(write);
+        fixture.startEagerly();
 
         changeAndWakeDuring(write);
     }
 
     @Test
     void it_starts_a_run_after_the_last_one_has_ended() {
-        stage.run();
+        fixture.run();
         script.stored(returned(2));
 
-        stage.wake();
+        fixture.wake();
 
-        assertThat(stage.result().state()).isEqualTo("returned");
+        assertThat(fixture.result().state()).isEqualTo("returned");
     }
 
     @Test
     void an_eager_start_that_meets_the_run_of_a_refused_order_has_it_carry_the_refund_out() {
         script.on("accept", refused(RefusalCode.AMOUNT_INVALID), conflict()).block("accept");
-        stage.start(stage.order(0));
+        fixture.start(fixture.order(0));
         script.awaitStep("accept");
 
         script.stored(due());
-        stage.startEagerly();
+        fixture.startEagerly();
         script.release("accept");
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @Test
     void an_order_that_is_stored_while_the_run_finds_no_refund_is_carried_out() {
         script.on("cancel", new CancelAnswer.SignatureInvalid()).block("claim");
-        stage.cancel();
+        fixture.cancel();
         script.awaitStep("claim");
 
-        assertThat(stage.request()).isEqualTo(new Acceptance.Accepted());
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
         script.release("claim");
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     private void changeAndWakeDuring(String step) {
         script.awaitStep(step);
         script.stored(returned(2));
-        stage.wake();
+        fixture.wake();
         script.release(step);
-        assertThat(stage.result().state()).isEqualTo("returned");
+        assertThat(fixture.result().state()).isEqualTo("returned");
     }
 }

@@ -1,14 +1,14 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.applied;
-import static dev.refundfence.workflow.Given.claimed;
-import static dev.refundfence.workflow.Given.conflict;
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.running;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.applied;
+import static dev.refundfence.workflow.ActivityResults.claimed;
+import static dev.refundfence.workflow.ActivityResults.conflict;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.running;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallReport.Verdict;
@@ -32,17 +32,17 @@ class WorkflowTaskTest {
     private final Script script = new Script();
 
     @AutoClose
-    private final Stage stage = Stage.real(script);
+    private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
     void a_refund_that_is_started_eagerly_and_answered_at_once_takes_one_task() {
-        Stage.needsRealServer();
+        WorkflowFixture.needsRealServer();
         script.stored(due());
-        stage.startEagerly();
+        fixture.startEagerly();
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsExactly("claim", "send", "complete");
-        List<HistoryEvent> events = stage.history().getEvents();
+        List<HistoryEvent> events = fixture.history().getEvents();
         assertThat(events)
                 .hasSizeLessThanOrEqualTo(12)
                 .filteredOn(HistoryEvent::hasWorkflowTaskStartedEventAttributes)
@@ -57,29 +57,29 @@ class WorkflowTaskTest {
     void a_task_that_runs_again_repeats_its_call_under_the_same_claim_id() {
         var claim = claimed(running(NextAction.SEND, 1));
         script.on("claim", claim, claim).on("complete", new AssertionError("the test fails this workflow task"));
-        stage.startEagerly();
+        fixture.startEagerly();
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsExactly("claim", "send", "complete", "claim", "send", "complete");
         assertThat(script.asked("claim")).containsOnly(script.asked("claim").getFirst());
     }
 
     @Test
     void a_run_that_is_reset_has_another_claim_id() {
-        Stage.needsRealServer();
-        stage.run();
+        WorkflowFixture.needsRealServer();
+        fixture.run();
 
-        var unused = stage.client
+        var unused = fixture.client
                 .getWorkflowServiceStubs()
                 .blockingStub()
                 .resetWorkflowExecution(ResetWorkflowExecutionRequest.newBuilder()
-                        .setNamespace(stage.client.getOptions().getNamespace())
-                        .setWorkflowExecution(stage.newest().describe().getExecution())
+                        .setNamespace(fixture.client.getOptions().getNamespace())
+                        .setWorkflowExecution(fixture.newest().describe().getExecution())
                         .setWorkflowTaskFinishEventId(4)
-                        .setRequestId(stage.key)
+                        .setRequestId(fixture.key)
                         .build());
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.asked("claim")).hasSize(2).doesNotHaveDuplicates();
     }
 
@@ -88,38 +88,38 @@ class WorkflowTaskTest {
         RuntimeException failure = new IllegalStateException("the database is away");
         script.on("complete", failure, failure, failure);
 
-        assertThat(stage.run().state()).isEqualTo("succeeded");
-        assertThat(stage.events(HistoryEvent::hasTimerFiredEventAttributes)).hasSize(1);
+        assertThat(fixture.run().state()).isEqualTo("succeeded");
+        assertThat(fixture.events(HistoryEvent::hasTimerFiredEventAttributes)).hasSize(1);
         assertThat(script.steps()).containsOnlyOnce("claim", "send");
     }
 
     @Test
     @Tag("long")
     void updates_that_arrive_during_a_long_call_are_answered_before_it_ends_and_replay() throws Exception {
-        Stage.needsRealServer();
+        WorkflowFixture.needsRealServer();
         script.stored(due()).on("accept", conflict()).block("send");
         // The SDK renews a task every 8 s: one renewal delivers the updates, the next their answers.
-        stage.startEagerly();
+        fixture.startEagerly();
         script.awaitStep("send");
 
-        var other = Beside.start(() -> stage.refunds.request(stage.order(999)));
-        assertThat(stage.cancel()).isInstanceOf(Cancellation.AlreadyBegun.class);
+        var other = BackgroundCall.start(() -> fixture.refunds.request(fixture.order(999)));
+        assertThat(fixture.cancel()).isInstanceOf(Cancellation.AlreadyBegun.class);
         assertThat(other.answer()).isInstanceOf(Acceptance.Conflict.class);
         script.release("send");
 
-        assertThat(stage.result().state()).isEqualTo("succeeded");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 
     @Test
     void every_step_and_timer_has_a_summary() {
-        Stage.needsRealServer();
+        WorkflowFixture.needsRealServer();
         script.on("claim", unclaimed(Result.NEEDS_GATE, due()))
-                .on("send", heard(Verdict.RESCHEDULE))
+                .on("send", report(Verdict.RESCHEDULE))
                 .on("reschedule", applied(waiting(DAY)));
-        stage.start(stage.order);
-        stage.awaitEvent(HistoryEvent::hasTimerStartedEventAttributes);
+        fixture.start(fixture.order);
+        fixture.awaitEvent(HistoryEvent::hasTimerStartedEventAttributes);
 
-        assertThat(stage.events(HistoryEvent::hasUserMetadata))
+        assertThat(fixture.events(HistoryEvent::hasUserMetadata))
                 .map(event -> ScriptedWorkers.CLIENT
                         .getDataConverter()
                         .fromPayload(event.getUserMetadata().getSummary(), String.class, String.class))

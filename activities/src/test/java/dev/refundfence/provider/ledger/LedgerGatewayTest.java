@@ -36,11 +36,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The adapter against servers by hand: what it sends, and what it makes of what comes back. */
+/** The requests that the adapter sends to a raw server, and the outcomes of its replies. */
 @Timeout(30)
 class LedgerGatewayTest {
 
-    private static final URI NOBODY = URI.create("http://127.0.0.1:9");
+    private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
 
     private static final Signer SIGNER = new Signer("refunds", SigningSecret.of("s".repeat(32)));
 
@@ -57,7 +57,7 @@ class LedgerGatewayTest {
 
     @Test
     void the_request_is_rendered_to_the_byte_and_carries_nothing_that_changes() {
-        assertThat(gateway(NOBODY).render(order(null))).isEqualTo(REQUEST);
+        assertThat(gateway(UNREACHABLE).render(order(null))).isEqualTo(REQUEST);
     }
 
     @ParameterizedTest
@@ -66,9 +66,9 @@ class LedgerGatewayTest {
         CallOrder order = new CallOrder(
                 LedgerOrders.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
-        assertThatThrownBy(() -> gateway(NOBODY).requirePaymentId(paymentId))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(paymentId))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> gateway(NOBODY).render(order))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).render(order))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("provider_payment_id");
     }
@@ -91,7 +91,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_send_without_a_stored_request_is_a_defect() {
-        assertThatThrownBy(() -> gateway(NOBODY).send(order(null)))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).send(order(null)))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("sent_request");
     }
@@ -123,7 +123,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_reply_that_was_cut_is_unknown_and_nothing_was_heard() throws IOException {
+    void a_reply_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
         try (RawServer server = new RawServer(silence())) {
             var reply = gateway(server.address()).send(order(REQUEST));
 
@@ -165,8 +165,8 @@ class LedgerGatewayTest {
 
     @Test
     void a_ledger_that_is_not_there_got_nothing() {
-        assertThat(gateway(NOBODY).send(order(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
-        assertThat(gateway(NOBODY)
+        assertThat(gateway(UNREACHABLE).send(order(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
+        assertThat(gateway(UNREACHABLE)
                         .lookUp(order(REQUEST), Way.MERCHANT_REFERENCE)
                         .outcome())
                 .isEqualTo(new NotSent("connect_refused"));
@@ -174,7 +174,7 @@ class LedgerGatewayTest {
 
     @Test
     void the_contract_allows_a_resend_and_takes_one_not_found_for_what_it_is() {
-        ProviderContract contract = new LedgerGateway(new LedgerSettings(NOBODY, "default", SIGNER)).contract();
+        ProviderContract contract = new LedgerGateway(new LedgerSettings(UNREACHABLE, "default", SIGNER)).contract();
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_ANSWER);
         assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
@@ -195,7 +195,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_nameless_account_is_refused() {
-        assertThatThrownBy(() -> new LedgerSettings(NOBODY, " ", SIGNER))
+        assertThatThrownBy(() -> new LedgerSettings(UNREACHABLE, " ", SIGNER))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
     }

@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A look-up by the debit's list: pages within the contract's bound, and beyond it nothing is known. */
+/** Look-ups in a debit's list. Beyond the contract's page limit the outcome is unknown. */
 @Timeout(30)
 class LedgerListingTest {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every status word, every problem and every way in which an answer can be wrong. */
+/** The outcome of every ledger status, problem and malformed reply. */
 class LedgerRepliesTest {
 
     private static final String ID = PROVIDER_KEY.value();
@@ -80,7 +80,7 @@ class LedgerRepliesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CANCELLED", "ALREADY_REFUNDED", "BOUNCED", "ok", ""})
-    void a_word_that_nobody_knows_is_unknown(String status) {
+    void an_unknown_status_is_unknown(String status) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Unknown("unknown_status_" + status));
         assertThat(lookedUp(200, entry(status, 0))).isInstanceOf(Unknown.class);
     }
@@ -99,8 +99,8 @@ class LedgerRepliesTest {
         "TWD, USD, currency USD",
         "\"amount_minor\":1500, \"amount_minor\":15, amount_minor 15"
     })
-    void an_entry_that_is_not_as_ordered_is_a_mismatch(String ordered, String told, String what) {
-        String body = entry("OK", 1500).replace(ordered, told);
+    void an_entry_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
+        String body = entry("OK", 1500).replace(ordered, reported);
 
         assertThat(sent(200, body)).isEqualTo(new Mismatch(what));
         assertThat(lookedUp(200, body)).isEqualTo(new Mismatch(what));
@@ -180,7 +180,7 @@ class LedgerRepliesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 204, 301, 307, 400, 401, 403, 404, 409, 422, 429, 500, 502, 503, 504, 599})
-    void an_answer_without_the_ledgers_own_words_leaves_the_outcome_unknown(int status) {
+    void a_reply_without_a_ledger_code_leaves_the_outcome_unknown(int status) {
         assertThat(sent(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
         assertThat(lookedUp(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
     }
@@ -217,7 +217,7 @@ class LedgerRepliesTest {
     }
 
     @Test
-    void what_was_not_heard_is_no_receipt() {
+    void a_call_without_a_reply_has_no_evidence() {
         ProviderResult refused = LedgerReplies.toSend(order(null), new NeverSent("connect_refused"));
         ProviderResult silent = LedgerReplies.toSend(order(null), new NoReply("read_timeout"));
 
@@ -226,7 +226,7 @@ class LedgerRepliesTest {
     }
 
     @Test
-    void a_receipt_keeps_the_words_the_amount_and_no_balance() {
+    void evidence_keeps_the_status_and_the_amount_but_no_balance() {
         var heard = LedgerReplies.toSend(order(null), answered(200, entry("OK", 1500)))
                 .reply();
 
@@ -237,7 +237,7 @@ class LedgerRepliesTest {
     }
 
     @Test
-    void a_receipt_of_whatever_was_said_is_bounded() {
+    void evidence_of_any_reply_is_bounded() {
         var heard = LedgerReplies.toSend(order(null), answered(502, "x".repeat(50_000)))
                 .reply();
 
@@ -248,7 +248,7 @@ class LedgerRepliesTest {
     }
 
     @Test
-    void a_word_as_long_as_a_page_is_cut_to_what_can_be_stored() {
+    void a_very_long_status_is_cut_to_what_can_be_stored() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
         ProviderResult reply = LedgerReplies.toSend(order(null), answered(200, body));
 

@@ -7,8 +7,8 @@ import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.RawServer.Reaction;
+import dev.refundfence.provider.WebhookFixture;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.provider.WebhookSpeech;
 import dev.refundfence.provider.WebhookSuite;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -22,14 +22,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** The ledger is a provider like any other. */
+/** Runs the provider suite against the ledger's adapter. */
 class LedgerSuiteTest extends WebhookSuite {
 
     LedgerSuiteTest() {
-        super(new Speech());
+        super(new Fixture());
     }
 
-    private static final class Speech implements WebhookSpeech {
+    private static final class Fixture implements WebhookFixture {
 
         private static final String SECRET = "the secret that both sides know, 32";
         private static final String WEBHOOK_SECRET =
@@ -58,13 +58,13 @@ class LedgerSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public Reaction reply(Tells told) {
-            return answering(200, entry(told));
+        public Reaction reply(RefundCase reported) {
+            return answering(200, entry(reported));
         }
 
         @Override
-        public Reaction found(Tells told) {
-            return reply(told);
+        public Reaction found(RefundCase reported) {
+            return reply(reported);
         }
 
         @Override
@@ -73,7 +73,7 @@ class LedgerSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public String turnedAway() {
+        public String rejectionBody() {
             return LedgerOrders.problem(401, "signature_invalid");
         }
 
@@ -88,8 +88,8 @@ class LedgerSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public String event(Tells told) {
-            return "{\"type\":\"refund.changed\",\"data\":" + entry(told) + "}";
+        public String event(RefundCase reported) {
+            return "{\"type\":\"refund.changed\",\"data\":" + entry(reported) + "}";
         }
 
         @Override
@@ -105,9 +105,9 @@ class LedgerSuiteTest extends WebhookSuite {
             }
         }
 
-        private static String entry(Tells told) {
+        private static String entry(RefundCase reported) {
             String done = LedgerOrders.entry("OK", 1500).replace("98765", "\"" + PRIVATE + "\"");
-            return switch (told) {
+            return switch (reported) {
                 case DONE -> done;
                 case PENDING ->
                     done.replace("OK", "PENDING").replace("\"refunded_minor\":1500", "\"refunded_minor\":0");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which messages are the ledger's, and what they say of our refund. */
+/** Verifying and parsing the ledger's webhooks. */
 class LedgerWebhooksTest {
 
     private static final String OLD = secret("the old secret, of 32 characters");

@@ -8,7 +8,7 @@ import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Way;
 import java.time.Duration;
 
-/** It keeps references for a month and says no more. */
+/** The toy provider keeps keys for a month and has a look-up by our key. */
 final class PaperContract {
 
     static final ProviderContract USUAL = ProviderContract.SILENT

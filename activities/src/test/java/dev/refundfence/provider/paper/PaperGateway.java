@@ -11,7 +11,7 @@ import dev.refundfence.refund.ProviderContract.Way;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 
-/** Refunds on paper. */
+/** The toy provider's adapter. */
 final class PaperGateway implements ProviderGateway {
 
     private final PaperSettings settings;

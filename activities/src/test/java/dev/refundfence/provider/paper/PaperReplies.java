@@ -22,45 +22,45 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import java.io.IOException;
 
-/** What is written on the paper that comes back. */
+/** Maps the toy provider's replies to outcomes. */
 final class PaperReplies {
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private PaperReplies() {}
 
-    static ProviderResult toSend(CallOrder order, HttpResult answer) {
-        return read(order, answer, "refused", new Declined("refused"));
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        return read(order, http, "refused", new Declined("refused"));
     }
 
-    static ProviderResult toLookUp(CallOrder order, HttpResult answer) {
-        return read(order, answer, "no such slip", new NotFound("by our reference"));
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return read(order, http, "no such slip", new NotFound("by our reference"));
     }
 
-    /** {@code word}: the one answer without a refund that means something to this request, and what. */
-    private static ProviderResult read(CallOrder order, HttpResult answer, String word, ProviderOutcome meaning) {
-        return switch (answer) {
+    /** {@code error}: the one error that is meaningful for this request; {@code meaning}: its outcome. */
+    private static ProviderResult read(CallOrder order, HttpResult http, String error, ProviderOutcome meaning) {
+        return switch (http) {
             case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
-            case NoReply silence -> new ProviderResult(new Unknown(silence.why()), null);
-            case Replied heard -> {
-                JsonNode slip = parse(heard.body());
+            case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
+            case Replied reply -> {
+                JsonNode slip = parse(reply.body());
                 ProviderOutcome outcome =
-                        slip.path("error").asText().equals(word) ? meaning : outcome(order, heard, slip);
+                        slip.path("error").asText().equals(error) ? meaning : outcome(order, reply, slip);
                 yield new ProviderResult(
-                        outcome, new Reply("http_" + heard.status(), null, slip.path("state") + " " + slip.path("no")));
+                        outcome, new Reply("http_" + reply.status(), null, slip.path("state") + " " + slip.path("no")));
             }
         };
     }
 
-    private static ProviderOutcome outcome(CallOrder order, Replied heard, JsonNode slip) {
-        if (heard.status() == 200) {
+    private static ProviderOutcome outcome(CallOrder order, Replied reply, JsonNode slip) {
+        if (reply.status() == 200) {
             return ofSlip(order, slip);
         }
-        // Only the desk's own word says that a request was turned away: a proxy may have let it through.
-        return switch (slip.path("error").asText().equals("not today") ? heard.status() : 0) {
+        // Only the provider's own error proves a rejection: a proxy may have forwarded the request.
+        return switch (slip.path("error").asText().equals("not today") ? reply.status() : 0) {
             case 401, 403 -> new NotSent(NotSent.CREDENTIALS_REFUSED);
-            case 429 -> new NotSent("rate_limited", heard.retryAfter());
-            default -> new Unknown("http_" + heard.status());
+            case 429 -> new NotSent("rate_limited", reply.retryAfter());
+            default -> new Unknown("http_" + reply.status());
         };
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.provider.paper;
 import java.net.URI;
 import java.time.Duration;
 
-/** Where it answers, and the word that it knows us by. */
+/** The toy provider's address and our password. */
 record PaperSettings(URI baseUrl, String password, Duration connectTimeout, Duration readTimeout) {
 
     @Override

@@ -2,8 +2,8 @@ package dev.refundfence.provider.paper;
 
 import static dev.refundfence.provider.RawServer.answering;
 
+import dev.refundfence.provider.ProviderFixture;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderSpeech;
 import dev.refundfence.provider.ProviderSuite;
 import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
@@ -15,14 +15,14 @@ import dev.refundfence.refund.Scope;
 import java.net.URI;
 import java.time.Duration;
 
-/** The toy passes what every provider passes. */
+/** Runs the provider suite against the toy provider. */
 class PaperSuiteTest extends ProviderSuite {
 
     PaperSuiteTest() {
-        super(new Speech());
+        super(new Fixture());
     }
 
-    private static final class Speech implements ProviderSpeech {
+    private static final class Fixture implements ProviderFixture {
 
         private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
 
@@ -55,13 +55,13 @@ class PaperSuiteTest extends ProviderSuite {
         }
 
         @Override
-        public Reaction reply(Tells told) {
+        public Reaction reply(RefundCase reported) {
             String done =
                     "{\"no\":\"7\",\"slip\":\"slip-1\",\"cents\":1500,\"currency\":\"EUR\",\"state\":\"paid\",\"to\":\""
                             + PRIVATE + "\"}";
             return answering(
                     200,
-                    switch (told) {
+                    switch (reported) {
                         case DONE -> done;
                         case PENDING -> done.replace("paid", "in the tray");
                         case ENDED -> done.replace("paid", "torn");
@@ -74,8 +74,8 @@ class PaperSuiteTest extends ProviderSuite {
         }
 
         @Override
-        public Reaction found(Tells told) {
-            return reply(told);
+        public Reaction found(RefundCase reported) {
+            return reply(reported);
         }
 
         @Override
@@ -84,7 +84,7 @@ class PaperSuiteTest extends ProviderSuite {
         }
 
         @Override
-        public String turnedAway() {
+        public String rejectionBody() {
             return "{\"error\":\"not today\"}";
         }
 

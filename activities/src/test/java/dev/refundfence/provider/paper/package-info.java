@@ -1,2 +1,2 @@
-/** A toy provider, made by {@code docs/adding-a-provider.md} alone: it shows what that page asks for, and that it is enough. */
+/** A toy provider, written from {@code docs/adding-a-provider.md} alone to show that the page is sufficient. */
 package dev.refundfence.provider.paper;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes over the wire, by Stripe's page on currencies. The first column is what a person writes. */
+/** Amounts according to Stripe's page on currencies. The first column is the amount as displayed. */
 class StripeAmountsTest {
 
     @ParameterizedTest(name = "{0} = {1} {2} -> {3}")

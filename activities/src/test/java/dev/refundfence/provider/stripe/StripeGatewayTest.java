@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(30)
 class StripeGatewayTest {
 
-    private static final URI NOBODY = URI.create("http://127.0.0.1:9");
+    private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
     private static final String FORM = "amount=1500&metadata[operation_key]=refund-1&metadata[provider_key]="
             + PROVIDER_KEY + "&payment_intent=pi_1";
 
@@ -46,12 +46,12 @@ class StripeGatewayTest {
 
     @Test
     void the_request_names_the_version_the_payment_the_amount_and_our_keys() {
-        String request = gateway(NOBODY).render(order(null));
+        String request = gateway(UNREACHABLE).render(order(null));
 
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
         assertThat(request.substring(request.indexOf("\n\n") + 2).split("&"))
                 .containsExactlyInAnyOrder(FORM.split("&"));
-        assertThat(gateway(NOBODY).render(order("ch_1", new Money(2790, "ISK"), null)))
+        assertThat(gateway(UNREACHABLE).render(order("ch_1", new Money(2790, "ISK"), null)))
                 .contains("charge=ch_1", "amount=279000")
                 .doesNotContain("payment_intent");
     }
@@ -59,9 +59,10 @@ class StripeGatewayTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "pi_", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
     void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
-        assertThatIllegalArgumentException().isThrownBy(() -> gateway(NOBODY).requirePaymentId(payment));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> gateway(NOBODY).render(order(payment, new Money(1, "EUR"), null)))
+                .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway(UNREACHABLE).render(order(payment, new Money(1, "EUR"), null)))
                 .withMessageContaining("provider_payment_id");
     }
 
@@ -94,7 +95,7 @@ class StripeGatewayTest {
         }
     }
 
-    /** Why the library does not get its own client for HTTP: with its retries off, this server is still asked twice. */
+    /** Shows why we replace the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
     void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
         try (RawServer server = new RawServer(silence())) {
@@ -165,7 +166,7 @@ class StripeGatewayTest {
 
     @Test
     void a_look_up_fits_into_the_usual_lease() {
-        var contract = gateway(NOBODY).contract();
+        var contract = gateway(UNREACHABLE).contract();
 
         assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isLessThan(Duration.ofSeconds(25));
         assertThat(contract.resendWindow()).isBetween(Duration.ofHours(22), Duration.ofHours(23));
@@ -174,19 +175,19 @@ class StripeGatewayTest {
     @Test
     void settings_that_cannot_work_are_refused_without_telling_the_key() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new StripeSettings(NOBODY, "acct_1/test", "pk_test_publishable"))
+                .isThrownBy(() -> new StripeSettings(UNREACHABLE, "acct_1/test", "pk_test_publishable"))
                 .withMessageStartingWith("api-key")
                 .withMessageNotContaining("publishable");
-        assertThatIllegalArgumentException().isThrownBy(() -> new StripeSettings(NOBODY, " ", "sk_test_1"));
+        assertThatIllegalArgumentException().isThrownBy(() -> new StripeSettings(UNREACHABLE, " ", "sk_test_1"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new StripeSettings(URI.create("http:/x"), "acct_1/test", "sk_test_1"));
-        assertThat(new StripeSettings(NOBODY, "acct_1/test", "sk_test_1").toString())
+        assertThat(new StripeSettings(UNREACHABLE, "acct_1/test", "sk_test_1").toString())
                 .doesNotContain("sk_test_1");
     }
 
     @Test
     void stored_request_may_have_an_older_version_and_no_other_parameters() {
-        StripeGateway stripe = gateway(NOBODY);
+        StripeGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
         assertThat(List.of(stored, stripe.render(order(null))))

@@ -43,7 +43,7 @@ class StripeListingTest {
     }
 
     @Test
-    void a_refund_of_the_same_amount_that_was_made_by_hand_is_a_question_for_a_person() {
+    void a_refund_of_the_same_amount_that_was_made_by_hand_is_a_question_for_an_operator() {
         assertThat(read(page(false, ANOTHERS, BY_HAND)).outcome()).isEqualTo(new Ambiguous(List.of("re_3")));
         assertThat(read(page(false, BY_HAND.replace("1500", "1400"))).outcome()).isInstanceOf(NotFound.class);
     }
@@ -57,7 +57,7 @@ class StripeListingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
-    void a_time_that_is_none_excuses_nobody(String created) {
+    void an_invalid_creation_time_excludes_no_refund(String created) {
         assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
                 .isEqualTo(new Ambiguous(List.of("re_3")));
     }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * Against Stripe's own {@code stripe-mock}, which checks requests and makes answers from Stripe's description of its API, and remembers
- * nothing. It is started if it is on the PATH; {@code .ci/install-stripe-mock} fetches it.
+ * Runs against {@code stripe-mock}, Stripe's stateless mock, which validates requests against its API description. It is started
+ * if it is on the PATH; {@code .ci/install-stripe-mock} fetches it.
  */
 @EnabledIf("isInstalled")
 @Tag("long")
@@ -43,7 +43,7 @@ class StripeMockTest {
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, MOCK)));
     }
 
-    /** If it ever says something else, nobody waits for it for ever. */
+    /** Do not wait for ever if its output changes. */
     @BeforeAll
     @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     static void start() throws IOException {

@@ -15,7 +15,7 @@ final class StripeOrders {
     static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
     static final ProviderKey PROVIDER_KEY = ProviderKey.of(KEY, ProviderKey.MAX_LENGTH);
 
-    /** As long before {@link #refund} was made as a request takes. */
+    /** Shortly before {@link #refund} was created. */
     static final Instant ACCEPTED_AT = Instant.ofEpochSecond(1_699_999_999);
 
     private StripeOrders() {}
@@ -28,12 +28,12 @@ final class StripeOrders {
         return new CallOrder(KEY, "stripe", PROVIDER_KEY, payment, amount, null, sentRequest, ACCEPTED_AT);
     }
 
-    /** The same order, of whose refund the id is known. */
+    /** The same order with a known refund id. */
     static CallOrder known(String id) {
         return new CallOrder(KEY, "stripe", PROVIDER_KEY, "pi_1", new Money(1500, "EUR"), id, null, ACCEPTED_AT);
     }
 
-    /** The refund as Stripe tells it, with what must not be kept. */
+    /** Stripe's refund object, including fields that must not be stored. */
     static String refund(String status) {
         return """
             {"id":"re_1","object":"refund","amount":1500,"currency":"eur","payment_intent":"pi_1","charge":"ch_1",\

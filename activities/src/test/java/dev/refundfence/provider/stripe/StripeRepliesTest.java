@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every status, every error that matters, and what none of them may be taken for. */
+/** The outcome of every Stripe status and relevant error. */
 class StripeRepliesTest {
 
     private static ProviderOutcome sent(int status, String body) {
@@ -62,8 +62,8 @@ class StripeRepliesTest {
         "1500, 1499, amount 1499",
         "\"provider_key\":\", \"provider_key\":\"x, provider_key x"
     })
-    void a_refund_that_is_not_as_ordered_is_a_mismatch(String ordered, String told, String what) {
-        String body = refund("succeeded").replace(ordered, told);
+    void a_refund_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
+        String body = refund("succeeded").replace(ordered, reported);
 
         assertThat(sent(200, body))
                 .isInstanceOfSatisfying(
@@ -107,7 +107,7 @@ class StripeRepliesTest {
     }
 
     @Test
-    void what_was_turned_away_at_the_door_was_not_sent() {
+    void a_request_rejected_before_processing_was_not_sent() {
         Replied limited = new Replied(429, Duration.ofSeconds(7), error("invalid_request_error", "rate_limit", ""));
 
         assertThat(StripeReplies.toSend(order(null), limited).outcome())
@@ -148,7 +148,7 @@ class StripeRepliesTest {
     }
 
     @Test
-    void what_is_kept_names_the_refund_and_nobody() {
+    void evidence_names_the_refund_and_has_no_personal_data() {
         ProviderResult done = StripeReplies.toSend(order(null), new Replied(200, null, refund("succeeded")));
         ProviderResult refused = StripeReplies.toSend(
                 order(null), new Replied(400, null, error("invalid_request_error", "charge_disputed", "charge")));

@@ -5,8 +5,8 @@ import static dev.refundfence.provider.RawServer.answering;
 import com.stripe.net.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.RawServer.Reaction;
+import dev.refundfence.provider.WebhookFixture;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.provider.WebhookSpeech;
 import dev.refundfence.provider.WebhookSuite;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -17,14 +17,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Stripe is a provider like any other. */
+/** Runs the provider suite against Stripe's adapter. */
 class StripeSuiteTest extends WebhookSuite {
 
     StripeSuiteTest() {
-        super(new Speech());
+        super(new Fixture());
     }
 
-    private static final class Speech implements WebhookSpeech {
+    private static final class Fixture implements WebhookFixture {
 
         private static final String KEY = "sk_test_secret";
         private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
@@ -51,13 +51,13 @@ class StripeSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public Reaction reply(Tells told) {
-            return answering(200, refund(told));
+        public Reaction reply(RefundCase reported) {
+            return answering(200, refund(reported));
         }
 
         @Override
-        public Reaction found(Tells told) {
-            return answering(200, StripeOrders.page(false, refund(told)));
+        public Reaction found(RefundCase reported) {
+            return answering(200, StripeOrders.page(false, refund(reported)));
         }
 
         @Override
@@ -66,7 +66,7 @@ class StripeSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public String turnedAway() {
+        public String rejectionBody() {
             return StripeOrders.error("invalid_request_error", "", "");
         }
 
@@ -81,8 +81,8 @@ class StripeSuiteTest extends WebhookSuite {
         }
 
         @Override
-        public String event(Tells told) {
-            return "{\"id\":\"evt_1\",\"type\":\"refund.updated\",\"data\":{\"object\":" + refund(told) + "}}";
+        public String event(RefundCase reported) {
+            return "{\"id\":\"evt_1\",\"type\":\"refund.updated\",\"data\":{\"object\":" + refund(reported) + "}}";
         }
 
         @Override
@@ -96,9 +96,9 @@ class StripeSuiteTest extends WebhookSuite {
             }
         }
 
-        private static String refund(Tells told) {
+        private static String refund(RefundCase reported) {
             String done = StripeOrders.refund("succeeded").replace("private", PRIVATE);
-            return switch (told) {
+            return switch (reported) {
                 case DONE -> done;
                 case PENDING -> done.replace("succeeded", "pending");
                 case ENDED -> done.replace("succeeded", "failed");

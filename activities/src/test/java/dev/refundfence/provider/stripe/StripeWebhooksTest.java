@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which messages are Stripe's, and what they say of our refund. */
+/** Verifying and parsing Stripe's webhooks. */
 class StripeWebhooksTest {
 
     private static final String OLD = "whsec_" + "o".repeat(32);
@@ -96,7 +96,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_refunded_charge_tells_of_its_newest_refund_if_it_names_any() {
+    void a_refunded_charge_reports_its_newest_refund_if_it_names_any() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
         assertThat(event(body("charge.refunded", charge)).about().providerRefundId())
@@ -104,7 +104,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_refund_that_was_made_by_hand_is_told_by_its_id_alone() {
+    void a_refund_that_was_made_by_hand_is_reported_by_its_id_alone() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
         assertThat(event(body("refund.created", byHand)).about()).isEqualTo(new ProviderEvent.About(null, "re_1"));

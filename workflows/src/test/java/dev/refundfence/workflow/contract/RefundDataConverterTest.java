@@ -118,7 +118,7 @@ class RefundDataConverterTest {
     }
 
     @Test
-    void a_case_that_nobody_knows_is_an_error_and_not_a_guess() {
+    void an_unknown_case_is_an_error_and_not_a_guess() {
         Payload newer = OURS.toPayload(Map.of("type", "Escalate")).orElseThrow();
         assertThatThrownBy(() -> OURS.fromPayload(newer, CancelAnswer.class, CancelAnswer.class))
                 .hasMessageContaining("Escalate");

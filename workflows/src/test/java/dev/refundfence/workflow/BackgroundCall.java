@@ -5,24 +5,24 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** A client's call in a thread of its own, of which a test can see how far it has come. */
-final class Beside<T> {
+/** Runs a client call in its own thread, so that a test can observe its progress. */
+final class BackgroundCall<T> {
 
     private final FutureTask<T> call;
     private final Thread thread;
 
-    private Beside(Callable<T> call) {
+    private BackgroundCall(Callable<T> call) {
         this.call = new FutureTask<>(call);
         this.thread = Thread.ofPlatform().daemon().start(this.call);
     }
 
-    static <T> Beside<T> start(Callable<T> call) {
-        return new Beside<>(call);
+    static <T> BackgroundCall<T> start(Callable<T> call) {
+        return new BackgroundCall<>(call);
     }
 
-    /** Returns once the call is inside a method of that name: then the server was asked. */
-    Beside<T> isIn(String method) {
-        Stage.until(() -> call.isDone()
+    /** Waits until the call has finished or is inside a method of that name. */
+    BackgroundCall<T> isIn(String method) {
+        WorkflowFixture.until(() -> call.isDone()
                 || Arrays.stream(thread.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals(method)));
         return this;

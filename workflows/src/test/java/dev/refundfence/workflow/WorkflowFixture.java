@@ -17,17 +17,24 @@ import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.activity.LocalActivityOptions;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.WorkflowExecutionHistory;
+import io.temporal.common.interceptors.WorkerInterceptorBase;
+import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowInboundCallsInterceptorBase;
+import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptorBase;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
+import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -37,7 +44,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** One test's refund, on a server and workers that all tests share. Closing it replays the newest run, if that has completed. */
-final class Stage implements AutoCloseable {
+final class WorkflowFixture implements AutoCloseable {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     final WorkflowClient client;
@@ -49,7 +56,7 @@ final class Stage implements AutoCloseable {
     private final WorkerFactory workers;
     private final Script script;
 
-    private Stage(WorkerFactory workers, WorkflowClient client, Script script, String name) {
+    private WorkflowFixture(WorkerFactory workers, WorkflowClient client, Script script, String name) {
         this.workers = workers;
         this.script = script;
         this.client = client;
@@ -65,17 +72,17 @@ final class Stage implements AutoCloseable {
     }
 
     /** On temporal-testing's server, whose time skips while a test waits for a result. */
-    static Stage skippingTime(Script script) {
-        return new Stage(InMemory.WORKERS, InMemory.ENVIRONMENT.getWorkflowClient(), script, "order");
+    static WorkflowFixture skippingTime(Script script) {
+        return new WorkflowFixture(InMemory.WORKERS, InMemory.ENVIRONMENT.getWorkflowClient(), script, "order");
     }
 
-    static Stage real(Script script) {
-        return new Stage(Real.WORKERS, Real.WORKERS.getWorkflowClient(), script, "order");
+    static WorkflowFixture real(Script script) {
+        return new WorkflowFixture(Real.WORKERS, Real.WORKERS.getWorkflowClient(), script, "order");
     }
 
-    /** Where that step hangs until its time limit, which is cut short. */
-    static Stage hanging(Script script, String step) {
-        return new Stage(
+    /** A fixture in which {@code step} hangs until its shortened time-out. */
+    static WorkflowFixture hanging(Script script, String step) {
+        return new WorkflowFixture(
                 InMemory.WORKERS, InMemory.ENVIRONMENT.getWorkflowClient(), script.block(step), "hanging-" + step);
     }
 
@@ -164,8 +171,8 @@ final class Stage implements AutoCloseable {
         until(() -> !events(which).isEmpty());
     }
 
-    /** Until the run waits for the first time, which is when it writes its memo. */
-    void awaitRest() {
+    /** Waits until the run is idle for the first time, which is when it writes its memo. */
+    void awaitIdle() {
         awaitEvent(HistoryEvent::hasWorkflowPropertiesModifiedEventAttributes);
     }
 
@@ -229,5 +236,42 @@ final class Stage implements AutoCloseable {
     static WorkflowServiceStubs connect(String address) {
         return WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
+    }
+
+    /** Gives a step a hundredth of its time limit, in the run whose id ends with {@code hanging-} and that step's name. */
+    private static final class ShortLimits extends WorkerInterceptorBase {
+        @Override
+        public WorkflowInboundCallsInterceptor interceptWorkflow(WorkflowInboundCallsInterceptor next) {
+            return new WorkflowInboundCallsInterceptorBase(next) {
+                @Override
+                public void init(WorkflowOutboundCallsInterceptor outbound) {
+                    super.init(new Outbound(outbound));
+                }
+            };
+        }
+
+        private static final class Outbound extends WorkflowOutboundCallsInterceptorBase {
+            Outbound(WorkflowOutboundCallsInterceptor next) {
+                super(next);
+            }
+
+            @Override
+            public <R> LocalActivityOutput<R> executeLocalActivity(LocalActivityInput<R> input) {
+                if (!Workflow.getInfo().getWorkflowId().endsWith("hanging-" + input.getActivityName())) {
+                    return super.executeLocalActivity(input);
+                }
+                LocalActivityOptions shorter = LocalActivityOptions.newBuilder(input.getOptions())
+                        .setStartToCloseTimeout(
+                                input.getOptions().getStartToCloseTimeout().dividedBy(100))
+                        .build();
+                return super.executeLocalActivity(new LocalActivityInput<>(
+                        input.getActivityName(),
+                        input.getResultClass(),
+                        input.getResultType(),
+                        input.getArgs(),
+                        shorter,
+                        input.getHeader()));
+            }
+        }
     }
 }

@@ -1,20 +1,20 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.Given.DAY;
-import static dev.refundfence.workflow.Given.accepted;
-import static dev.refundfence.workflow.Given.applied;
-import static dev.refundfence.workflow.Given.away;
-import static dev.refundfence.workflow.Given.claimed;
-import static dev.refundfence.workflow.Given.conflict;
-import static dev.refundfence.workflow.Given.contradicted;
-import static dev.refundfence.workflow.Given.due;
-import static dev.refundfence.workflow.Given.heard;
-import static dev.refundfence.workflow.Given.refused;
-import static dev.refundfence.workflow.Given.returned;
-import static dev.refundfence.workflow.Given.running;
-import static dev.refundfence.workflow.Given.succeeded;
-import static dev.refundfence.workflow.Given.unclaimed;
-import static dev.refundfence.workflow.Given.waiting;
+import static dev.refundfence.workflow.ActivityResults.DAY;
+import static dev.refundfence.workflow.ActivityResults.accepted;
+import static dev.refundfence.workflow.ActivityResults.applied;
+import static dev.refundfence.workflow.ActivityResults.claimed;
+import static dev.refundfence.workflow.ActivityResults.conflict;
+import static dev.refundfence.workflow.ActivityResults.contradicted;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.refused;
+import static dev.refundfence.workflow.ActivityResults.report;
+import static dev.refundfence.workflow.ActivityResults.returned;
+import static dev.refundfence.workflow.ActivityResults.running;
+import static dev.refundfence.workflow.ActivityResults.succeeded;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.waiting;
 
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -25,8 +25,8 @@ import dev.refundfence.refund.WriteAnswer;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Ways through the workflow whose histories are recorded and must replay with every later version. */
-enum Path {
+/** The scenarios whose recorded histories must replay with every later version. The constants name the history files. */
+enum RecordedScenario {
     PAID_AT_ONCE("succeeded"),
     REQUESTED("succeeded"),
     LOST_REPLY("succeeded"),
@@ -43,36 +43,36 @@ enum Path {
     /** How the run ends. */
     final String state;
 
-    Path(String state) {
+    RecordedScenario(String state) {
         this.state = state;
     }
 
-    /** Starts the run and does to it what the path needs. */
-    void walk(Script script, Stage stage) {
+    /** Starts the run and drives it through this scenario. */
+    void walk(Script script, WorkflowFixture fixture) {
         write(script);
         switch (this) {
-            case REQUESTED, REFUSED, UPDATED_BETWEEN_STEPS -> stage.request();
+            case REQUESTED, REFUSED, UPDATED_BETWEEN_STEPS -> fixture.request();
             default -> {
                 script.stored(due());
-                stage.startEagerly();
+                fixture.startEagerly();
             }
         }
         switch (this) {
             case REVIEWED, TOLD, TAKEN_OVER -> {
-                stage.awaitRest();
+                fixture.awaitIdle();
                 script.stored(waiting(Duration.ZERO));
-                stage.wake();
+                fixture.wake();
             }
             case CANCELLED -> {
-                stage.awaitRest();
-                stage.cancel();
+                fixture.awaitIdle();
+                fixture.cancel();
             }
             case UPDATED_BETWEEN_STEPS -> {
                 script.awaitStep("claim");
-                stage.refunds.request(stage.order(999));
+                fixture.refunds.request(fixture.order(999));
                 script.release("claim");
                 script.awaitStep("complete");
-                stage.cancel();
+                fixture.cancel();
             }
             default -> {}
         }
@@ -82,17 +82,18 @@ enum Path {
         switch (this) {
             case PAID_AT_ONCE, REQUESTED -> {}
             case LOST_REPLY ->
-                script.on("send", heard(Verdict.RESCHEDULE)).on("reschedule", applied(waiting(Duration.ofMillis(100))));
+                script.on("send", report(Verdict.RESCHEDULE))
+                        .on("reschedule", applied(waiting(Duration.ofMillis(100))));
             case DECLINED -> script.on("send", new CallReport(Verdict.FAIL, "declined: no_such_debit"));
             case REFUSED -> script.on("accept", refused(RefusalCode.EXCEEDS_REFUNDABLE));
-            case REVIEWED -> script.on("send", away(DAY)).on("reconcile", heard(Verdict.MANUAL_REVIEW));
+            case REVIEWED -> script.on("send", databaseDown(DAY)).on("reconcile", report(Verdict.MANUAL_REVIEW));
             case TAKEN_OVER ->
                 script.on(
                         "claim",
                         unclaimed(Result.BUSY, running(NextAction.SEND, 1)),
                         unclaimed(Result.NEEDS_GATE, running(NextAction.SEND, 1)));
-            case SUPERSEDED -> script.on("send", heard(Verdict.SUPERSEDED)).on("complete", WriteAnswer.SUPERSEDED);
-            case TOLD -> script.on("send", heard(Verdict.RESCHEDULE)).on("reschedule", applied(waiting(DAY)));
+            case SUPERSEDED -> script.on("send", report(Verdict.SUPERSEDED)).on("complete", WriteAnswer.SUPERSEDED);
+            case TOLD -> script.on("send", report(Verdict.RESCHEDULE)).on("reschedule", applied(waiting(DAY)));
             case BOUNCED ->
                 script.on("claim", claimed(contradicted(succeeded(2), DAY)))
                         .on("reconcile", new CallReport(Verdict.FAIL, "failed: account_closed"))
@@ -100,7 +101,9 @@ enum Path {
             case CANCELLED ->
                 script.on("claim", unclaimed(Result.PAUSED, due().delayed(DAY, "paused: credentials_refused")));
             case UPDATED_BETWEEN_STEPS ->
-                script.block("claim").on("accept", accepted(), conflict()).on("complete", away(Duration.ofMillis(600)));
+                script.block("claim")
+                        .on("accept", accepted(), conflict())
+                        .on("complete", databaseDown(Duration.ofMillis(600)));
         }
     }
 

@@ -20,20 +20,20 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider that keeps its contract and nothing more: it loses, delays and refuses by chance, remembers our key exactly as long and as
- * well as it promised, and counts how often it moved money for one refund.
+ * A provider that does the minimum that its contract guarantees. It randomly loses, delays and declines requests, keeps our key
+ * exactly as long as promised, and counts how often it paid one refund.
  */
-final class ChancyProvider {
+final class RandomProvider {
 
-    /** One refund that it made: pending until it ends; {@code bounces}: when the money comes back, null if it stays. */
+    /** One refund, pending until {@code ends}. {@code returnedAt}: when the money comes back; null if never. */
     private record Made(
             String id,
             Instant at,
             Instant ends,
             boolean succeeds,
-            @Nullable Instant bounces) {
+            @Nullable Instant returnedAt) {
         boolean isBackBy(Instant now) {
-            return bounces != null && !bounces.isAfter(now);
+            return returnedAt != null && !returnedAt.isAfter(now);
         }
     }
 
@@ -47,7 +47,7 @@ final class ChancyProvider {
     private @Nullable Instant keyKnownSince;
     private @Nullable ProviderOutcome stored;
 
-    ChancyProvider(ProviderContract contract, Random random) {
+    RandomProvider(ProviderContract contract, Random random) {
         this.contract = contract;
         this.random = random;
     }
@@ -78,7 +78,7 @@ final class ChancyProvider {
         return switch (random.nextInt(8)) {
             case 0 -> new NotSent("connect_refused");
             case 1 -> new Unknown("timeout");
-            default -> visible(now).map(refund -> standing(refund, now)).orElse(new NotFound("chance"));
+            default -> visible(now).map(refund -> status(refund, now)).orElse(new NotFound("chance"));
         };
     }
 
@@ -87,29 +87,28 @@ final class ChancyProvider {
         arrivals(now);
         if (!made.isEmpty() && random.nextInt(4) == 0) {
             Made refund = made.get(random.nextInt(made.size()));
-            events.add(
-                    History.observation(standing(refund, now), contract.terms().webhookIsProof(), now));
+            events.add(History.observation(status(refund, now), contract.terms().webhookIsProof(), now));
         }
         if (random.nextInt(8) == 0) {
-            events.add(lie(now));
+            events.add(falseHint(now));
         }
         return List.copyOf(events);
     }
 
-    // Authentic and not enough as proof: what it says may be of another refund, or of nothing at all.
-    private Observation lie(Instant now) {
-        ProviderOutcome lie = switch (random.nextInt(4)) {
+    // An authentic but false hint.
+    private Observation falseHint(Instant now) {
+        ProviderOutcome falseHint = switch (random.nextInt(4)) {
             case 0 -> new ProviderOutcome.Succeeded("re_lie");
             case 1 -> new ProviderOutcome.Failed("re_lie", "card_gone");
             case 2 -> new ProviderOutcome.Declined("card_gone");
             default -> new ProviderOutcome.Mismatch("amount_minor");
         };
-        return History.observation(lie, false, now);
+        return History.observation(falseHint, false, now);
     }
 
-    /** Whether money was moved and stays so, when everything has arrived and ended. */
+    /** Whether a payout remains after all requests have arrived and ended. */
     boolean isStillMoved() {
-        return made.stream().anyMatch(refund -> refund.succeeds() && refund.bounces() == null);
+        return made.stream().anyMatch(refund -> refund.succeeds() && refund.returnedAt() == null);
     }
 
     /** How often money was moved when everything has arrived and ended, whether or not it came back. */
@@ -134,7 +133,7 @@ final class ChancyProvider {
                     && !last.succeeds()
                     && !last.ends().isAfter(now);
             if (last != null && !anew) {
-                return standing(last, now);
+                return status(last, now);
             }
             if (last == null && resend == Resend.REPLAYS_EVERY_ANSWER && stored != null) {
                 return stored;
@@ -152,16 +151,16 @@ final class ChancyProvider {
         }
         Instant ends = random.nextBoolean() ? now : now.plus(within(Duration.ofDays(2)));
         boolean succeeds = random.nextInt(4) > 0;
-        Duration bounce = contract.terms().mayReturnFor();
+        Duration returnWindow = contract.terms().mayReturnFor();
         // Soon, or nobody would be looking any more.
-        boolean bounces = succeeds && bounce.isPositive() && random.nextInt(3) == 0;
-        Instant back = bounces ? ends.plus(within(bounce.compareTo(SOON) < 0 ? bounce : SOON)) : null;
+        boolean returns = succeeds && returnWindow.isPositive() && random.nextInt(3) == 0;
+        Instant back = returns ? ends.plus(within(returnWindow.compareTo(SOON) < 0 ? returnWindow : SOON)) : null;
         Made refund = new Made("re_" + (made.size() + 1), now, ends, succeeds, back);
         made.add(refund);
-        return standing(refund, now);
+        return status(refund, now);
     }
 
-    private static ProviderOutcome standing(Made refund, Instant now) {
+    private static ProviderOutcome status(Made refund, Instant now) {
         if (refund.ends().isAfter(now)) {
             return new Pending(refund.id(), "processing");
         }

@@ -20,13 +20,13 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** The answers that the tests are written in. */
-final class Given {
+/** Activity results for scripts. */
+final class ActivityResults {
     static final Duration DAY = Duration.ofDays(1);
     private static final long JOB = 7;
     private static final Money AMOUNT = new Money(1250, "EUR");
 
-    private Given() {}
+    private ActivityResults() {}
 
     static AcceptAnswer accepted() {
         return new AcceptAnswer.Accepted(due(), "key-1", Instant.EPOCH);
@@ -52,7 +52,7 @@ final class Given {
         return new ClaimAnswer(why, refund, null);
     }
 
-    static CallReport heard(Verdict verdict) {
+    static CallReport report(Verdict verdict) {
         return new CallReport(
                 verdict, verdict == Verdict.COMPLETE ? "succeeded as re_1" : "unknown: the connection was cut");
     }
@@ -61,8 +61,8 @@ final class Given {
         return new WriteAnswer(WriteAnswer.Result.APPLIED, refund, "as the script says");
     }
 
-    /** The database is away, and the next try is after that time. */
-    static ApplicationFailure away(Duration nextTry) {
+    /** A database failure that is retried after {@code nextTry}. */
+    static ApplicationFailure databaseDown(Duration nextTry) {
         ApplicationFailure failure = ApplicationFailure.newFailureWithCauseAndDelay(
                 "the database is away", FailureTypes.DATABASE, null, nextTry);
         failure.setStackTrace(new StackTraceElement[0]);

@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** Stories, outcomes and contracts by chance, the impossible ones included: a rule must be safe on what nobody foresaw. */
-final class RandomStory {
+/** Random call histories, outcomes and contracts. Impossible ones are included, because the rules must be safe on those too. */
+final class RandomCallHistory {
 
     private static final List<ProviderOutcome> OUTCOMES = List.of(
             new Succeeded("re_1"),
@@ -38,7 +38,7 @@ final class RandomStory {
             new Mismatch("amount"),
             new Unknown("timeout"));
 
-    // Short and round, so that stories hit boundaries to the microsecond.
+    // Round values, so that histories hit boundaries to the microsecond.
     private static final List<Duration> TIMES = List.of(
             Duration.ZERO, Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofHours(1), Duration.ofDays(1));
 
@@ -51,28 +51,28 @@ final class RandomStory {
 
     private final Random random;
 
-    RandomStory(Random random) {
+    RandomCallHistory(Random random) {
         this.random = random;
     }
 
-    /** One to nine claims; what the last of them heard is the outcome's word, or nothing. */
-    Story story(ProviderOutcome outcome) {
-        Story story = Story.begin();
+    /** One to nine claims. The last has {@code outcome}, or no outcome. */
+    CallHistory history(ProviderOutcome outcome) {
+        CallHistory history = CallHistory.begin();
         double now = 0;
         int claims = random.nextInt(9);
         for (int claim = 0; claim < claims; claim++) {
             now += pause();
-            story = claim(story, now, pick(OUTCOMES).word());
+            history = claim(history, now, pick(OUTCOMES).word());
         }
-        return claim(story, now + pause(), outcome.word());
+        return claim(history, now + pause(), outcome.word());
     }
 
-    private Story claim(Story story, double now, String word) {
+    private CallHistory claim(CallHistory history, double now, String word) {
         NextAction kind = random.nextBoolean() ? SEND : RECONCILE;
         return switch (random.nextInt(6)) {
-            case 0 -> story.claimOnly(kind, now);
-            case 1 -> kind == SEND ? story.send(now, null) : story.lookUp(now, null);
-            default -> kind == SEND ? story.send(now, word) : story.lookUp(now, word);
+            case 0 -> history.claimOnly(kind, now);
+            case 1 -> kind == SEND ? history.send(now, null) : history.lookUp(now, null);
+            default -> kind == SEND ? history.send(now, word) : history.lookUp(now, word);
         };
     }
 

@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** How a provider speaks that also tells of refunds by itself. */
-public interface WebhookSpeech extends ProviderSpeech {
+/** The fixture of a provider that also sends webhooks. */
+public interface WebhookFixture extends ProviderFixture {
 
     /** Reads its webhooks. */
     WebhookReader webhooks();
 
     /** The body of an event about our refund. */
-    String event(Tells told);
+    String event(RefundCase reported);
 
     /** The headers with which the provider sends that body at that moment. */
     Map<String, List<String>> signed(String body, Instant at);

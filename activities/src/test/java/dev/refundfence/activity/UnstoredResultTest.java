@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The database goes away while the provider is being called. */
 @Tag("service")
-class UnstoredReceiptTest {
+class UnstoredResultTest {
     static StoreFixture store;
     private final FakeProvider provider = new FakeProvider();
     private final LossyDataSource line = new LossyDataSource(store.pool);
@@ -41,7 +41,7 @@ class UnstoredReceiptTest {
     }
 
     @Test
-    void write_fails_until_the_receipt_is_stored_and_then_judges_it() {
+    void write_fails_until_the_call_result_is_stored_and_then_evaluates_it() {
         Fence fence = sentIntoAnOutage(provider::carryOut);
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         line.refuseConnections(0);
@@ -50,7 +50,7 @@ class UnstoredReceiptTest {
     }
 
     @Test
-    void superseded_write_does_not_roll_the_receipt_back() {
+    void superseded_write_does_not_roll_the_call_result_back() {
         Fence old = sentIntoAnOutage(provider::carryOut);
         Fence newest = store.takenOver(old);
         line.refuseConnections(0);
@@ -60,7 +60,8 @@ class UnstoredReceiptTest {
     }
 
     @Test
-    void receipt_is_stored_when_the_database_is_back_even_if_another_worker_has_written() throws InterruptedException {
+    void call_result_is_stored_when_the_database_is_back_even_if_another_worker_has_written()
+            throws InterruptedException {
         Fence fence = sentIntoAnOutage(provider::carryOut);
         assertThat(new Worker(store.pool, provider).write(fence).refund().nextAction())
                 .isEqualTo(RECONCILE);
@@ -71,7 +72,7 @@ class UnstoredReceiptTest {
     }
 
     @Test
-    void receipt_whose_commit_is_uncertain_is_stored_again_and_is_there_once() {
+    void call_result_whose_commit_is_uncertain_is_stored_again_and_is_there_once() {
         Fence fence = store.held();
         provider.answersNext(order -> {
             line.loseNextAnswerTo("commit");

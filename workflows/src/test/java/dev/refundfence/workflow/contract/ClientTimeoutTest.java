@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nobody takes the client's questions: no worker runs. Temporal's own client would wait for one for ever. */
+/** The client times out when no worker runs. Temporal's own client would wait for ever. */
 @Tag("service")
 @Timeout(60)
-class PatienceTest {
+class ClientTimeoutTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
     private static final PaymentOrder PAYMENT =

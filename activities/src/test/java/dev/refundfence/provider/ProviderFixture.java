@@ -7,25 +7,25 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * How one provider says what every provider can say. The suite asks, and knows none of its words. Every message that tells a refund also
- * carries {@link #PRIVATE} somewhere, in a field that the provider really has.
+ * One provider's replies for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry
+ * {@link #PRIVATE} in a field that the provider really has.
  */
-public interface ProviderSpeech {
+public interface ProviderFixture {
 
-    /** Stands for a customer's name, an address, a balance. */
+    /** Stands for personal data, such as a customer's name, address or balance. */
     String PRIVATE = "Ms Private";
 
-    /** What is told of our refund. */
-    enum Tells {
+    /** What a message reports about our refund. */
+    enum RefundCase {
         /** Done, as ordered. */
         DONE,
         /** Accepted, not done. */
         PENDING,
         /** Accepted, and ended without moving money. */
         ENDED,
-        /** In a state that has a word which nobody here knows. */
+        /** With a status that the adapter does not know. */
         IN_A_NEW_STATE,
-        /** Done, with an amount that has a part of a minor unit, as no amount has. */
+        /** Done, with an amount that has a fraction of a minor unit. */
         HALF_A_CENT_MORE,
         /** Done, with another amount than ordered. */
         OTHER_AMOUNT,
@@ -41,24 +41,24 @@ public interface ProviderSpeech {
     /** An order whose request is not rendered yet and whose refund has no id yet. */
     CallOrder order();
 
-    /** What the adapter must tell nobody but the provider. */
+    /** The credential that must not appear in anything stored. */
     String secret();
 
     /** The way of a look-up after a lost reply. */
     Way way();
 
-    /** Answers a send. */
-    Reaction reply(Tells told);
+    /** The reply to a send. */
+    Reaction reply(RefundCase reported);
 
-    /** Answers that look-up. */
-    Reaction found(Tells told);
+    /** The reply to that look-up. */
+    Reaction found(RefundCase reported);
 
-    /** Answers that look-up, of a provider that knows nothing of our refund. */
+    /** The reply to that look-up if the provider has no such refund. */
     Reaction nothing();
 
-    /** The body with which the provider itself turns a request away at the door: 401, 403 or 429. */
-    String turnedAway();
+    /** The body of the provider's own 401, 403 or 429. */
+    String rejectionBody();
 
-    /** Refuses a send for good: because of the payment or of the amount. */
+    /** A final refusal of a send, because of the payment or the amount. */
     Reaction refusal();
 }
