@@ -118,7 +118,7 @@ class SeedScenarioTest {
         assertThat(store.rows.observations(lost.jobId())).containsExactly("lookup 2 not_found");
     }
 
-    /** See docs/fencing.md, "The slow holder nobody replaced". */
+    /** See docs/fencing.md, "The slow holder". */
     @Test
     void holder_whose_lease_expired_without_a_takeover_completes_and_a_late_claimer_leaves() {
         Fence slow = store.held();
@@ -218,7 +218,7 @@ class SeedScenarioTest {
         assertThat(store.rows.observations(first.jobId())).containsExactly("lookup 2 not_found");
     }
 
-    /** See docs/fencing.md, "The receipt that came late". */
+    /** See docs/fencing.md, "The late call result". */
     @Test
     void success_received_after_the_lease_and_before_a_takeover_is_kept_and_books_the_refund() {
         Fence slow = store.held();
@@ -232,7 +232,7 @@ class SeedScenarioTest {
         isPaidOnce(slow, "send 1 succeeded");
     }
 
-    /** See docs/fencing.md, "The receipt that came late". */
+    /** See docs/fencing.md, "The late call result". */
     @Test
     void success_received_after_a_takeover_is_kept_and_books_nothing_but_its_successor_evaluates_it() {
         Fence slow = store.held();
