@@ -35,7 +35,7 @@ public final class OrderVerifier {
         this.allowUnsigned = allowUnsigned;
         if (allowUnsigned) {
             LOG.warn(
-                    "refunds.allow-unsigned-orders is set: whoever reaches the Temporal namespace can refund in any caller's name");
+                    "refunds.allow-unsigned-orders is set: any user of the Temporal namespace can refund in any caller's name");
         }
     }
 

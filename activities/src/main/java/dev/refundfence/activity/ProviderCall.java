@@ -60,12 +60,12 @@ public final class ProviderCall {
             case Refused refused -> new NotSent(refused.detail());
             case Begun(CallOrder order) -> {
                 ProviderResult result = exchange(order, kind, started);
-                LOG.info("{} of attempt {} heard {}", kind.word(), fence.attempt(), result.outcome());
+                LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
                 unstored.put(
                         fence,
                         () -> store(order, new CallResult(order.key(), fence, kind, result.outcome(), result.reply())));
                 if (!tryToStore(fence)) {
-                    Thread.ofVirtual().name("store-receipt").start(() -> keepTrying(fence));
+                    Thread.ofVirtual().name("store-call-result").start(() -> keepTrying(fence));
                 }
                 yield result.outcome();
             }
@@ -132,7 +132,7 @@ public final class ProviderCall {
                 && notSent.why().equals(NotSent.CREDENTIALS_REFUSED)
                 && controls.pauseBecause(NotSent.CREDENTIALS_REFUSED, provider)) {
             LOG.error(
-                    "credentials_refused: {} refuses our credentials, so sends to it are paused; mend them, then"
+                    "credentials_refused: {} refuses our credentials, so sends to it are paused; fix them, then"
                             + " ./refunds resume {}",
                     provider,
                     provider);
@@ -145,7 +145,7 @@ public final class ProviderCall {
             return true;
         } catch (CommitUnknownException | DatabaseFailedException e) {
             LOG.warn(
-                    "what attempt {} of job {} heard is not stored yet: {}",
+                    "the call result of attempt {} of job {} is not stored yet: {}",
                     fence.attempt(),
                     fence.jobId(),
                     e.getMessage());

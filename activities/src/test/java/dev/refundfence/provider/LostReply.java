@@ -85,7 +85,7 @@ final class LostReply {
             return "never sent again";
         }
         Duration last = Duration.between(START, sends.getLast().claimedAt());
-        return "once absence is confirmed (" + contract.lookup().notFoundTimes() + " not-founds over "
+        return "once absence is confirmed (not-founds: " + contract.lookup().notFoundTimes() + " over "
                 + Durations.time(contract.lookup().notFoundSpan())
                 + "), sent again with the same key, the last time after "
                 + Durations.time(last);

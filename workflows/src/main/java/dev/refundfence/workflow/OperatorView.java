@@ -61,7 +61,9 @@ final class OperatorView {
     String calling(RefundStatus held) {
         lastCall = held.nextAction().word() + " attempt " + held.attempt()
                 + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
-                + (held.state().isClosed() ? ", told against " + held.state().word() : "");
+                + (held.state().isClosed()
+                        ? ", evidence contradicts " + held.state().word()
+                        : "");
         lastOutcome = "no answer yet";
         decided = "nothing yet";
         update(held, "write, when the answer is there or its time is over");
