@@ -114,11 +114,11 @@ enum Guard {
             one(REPLAYS, Fault.RETURN, Fault.HINT),
             "When a holder closes a refund, every hint that contradicts the outcome becomes unread again.",
             "The refund is returned while its success is being booked, and the return is never booked."),
-    HINTS_COME_BACK_AFTER_FAILURE(
+    HINTS_COME_BACK_AFTER_RESOLUTION(
             Violation.RETURN_MISSED,
             one(NO_LOOK_UP, Fault.HIDE, Fault.RETURN, Fault.HINT, Fault.OPERATOR)
                     .withClaims(2),
-            "An operator's `confirm_succeeded` of a failed refund makes every hint of failure unread.",
+            "When an operator closes a refund, every hint that contradicts the outcome becomes unread again.",
             "The refund is returned while the proposal waits. The hint agrees with `failed`, so it is never read."),
     EVERY_WRITE_APPLIES_EVIDENCE(
             Violation.STUCK,

@@ -162,7 +162,6 @@ final class ManualSteps {
 
     void apply(World world, Operation.Resolve resolving) {
         Job job = world.job;
-        boolean hintsComeBack = job.state == RefundState.FAILED && setting.keeps(Guard.HINTS_COME_BACK_AFTER_FAILURE);
         // A worker may hold a claim to look up the failure that is overruled here.
         world.endClaim(resolving.resolution().word());
         switch (resolving.resolution()) {
@@ -183,6 +182,7 @@ final class ManualSteps {
                 job.retryAfter = false;
             }
         }
+        boolean hintsComeBack = job.state.isClosed() && setting.keeps(Guard.HINTS_COME_BACK_AFTER_RESOLUTION);
         leaveUnread(world, world.unread | (hintsComeBack ? world.events & EvidenceRule.HINTS : 0));
     }
 

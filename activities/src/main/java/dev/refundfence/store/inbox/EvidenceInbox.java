@@ -5,7 +5,6 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
@@ -103,11 +102,10 @@ public final class EvidenceInbox {
         boolean verified = source.isProof() && jobId != null;
         var origin = new NewObservation.Source(source.provider(), source.account(), kind, dedupKey, verified);
         if (jobId == null) {
-            // Without a refund to compare the event with, its outcome is unknown. The payload is kept.
-            ProviderOutcome outcome =
-                    event.onlyNamesItsRefund() ? ProviderEvent.CHANGED : new Unknown("of_no_refund_known");
+            // There is no refund to compare the event with. If one is matched later, "changed" causes a look-up, even
+            // after a success.
             return new InboxAnswer.Unmatched(
-                    append(sql, origin, event, null, event.about().providerKey(), outcome));
+                    append(sql, origin, event, null, event.about().providerKey(), ProviderEvent.CHANGED));
         }
         LockedRefund refund = LockedRefund.lock(sql, jobId);
         ProviderOutcome outcome = event.meaning().apply(refund.order());

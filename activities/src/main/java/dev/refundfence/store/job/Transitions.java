@@ -69,22 +69,14 @@ public final class Transitions {
     }
 
     private static Collection<Observation> notEvaluated(RefundHistory history, RefundTransitions.Row transition) {
-        if (transition.from() == RefundState.FAILED) {
-            // A hint of a return agreed with the failure, so it did not block this resolution. Now it matters again.
-            return history.observations().stream()
-                    .filter(observation ->
-                            !observation.verified() || history.unread().containsKey(observation))
-                    .toList();
-        }
-        if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
-            return history.unread().keySet();
-        }
-        // The holder has evaluated all evidence. But the reply on which it closes may be older than a hint against it.
-        return transition.to().isClosed()
-                ? history.observations().stream()
-                        .filter(observation -> !observation.verified())
-                        .toList()
-                : List.of();
+        // Only a holder's write evaluates evidence.
+        boolean evaluated = transition.from() == RefundState.RUNNING && transition.to() != RefundState.RUNNING;
+        // A hint may be newer than the reply that closes the refund, or its look-up may have got no reply.
+        boolean closes = transition.to().isClosed();
+        return history.observations().stream()
+                .filter(observation -> (closes && !observation.verified())
+                        || (!evaluated && history.unread().containsKey(observation)))
+                .toList();
     }
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {

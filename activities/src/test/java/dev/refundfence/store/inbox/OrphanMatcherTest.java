@@ -8,10 +8,12 @@ import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
@@ -69,6 +71,17 @@ class OrphanMatcherTest {
     void change_reported_before_a_success_was_booked_makes_its_look_up_due() {
         Fence fence = store.held();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
+        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
+    }
+
+    @Test
+    void return_reported_before_a_success_was_booked_makes_its_look_up_due() {
+        Fence fence = store.held();
+        var line = new SettlementLine(
+                1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
+        new EvidenceInbox(store.transactions).store(LEDGER, "0".repeat(64), line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(sweeps.matchLater(10)).isEqualTo(1);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);

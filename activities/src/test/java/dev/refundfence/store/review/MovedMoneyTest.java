@@ -3,7 +3,9 @@ package dev.refundfence.store.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The amount that an operator confirms is booked as it is, whatever was ordered and whatever is left of the payment.
@@ -110,6 +114,29 @@ public class MovedMoneyTest {
         store.evidenceArrived(failure.jobId(), new Succeeded("pr-another"), true);
         assertThat(confirm(failure, null)).isInstanceOf(ReviewChanged.class);
         assertThat(balance(failure)).containsExactly(0L, 0L, 0L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONFIRM_NOTHING_MOVED", "CONFIRM_SUCCEEDED"})
+    void hint_against_an_operators_resolution_is_looked_up_afterwards(Resolution resolution) {
+        long job = store.inReview().jobId();
+        long hint = store.evidenceArrived(
+                job,
+                resolution == Resolution.CONFIRM_SUCCEEDED
+                        ? new Failed("pr-" + job, "returned")
+                        : new Succeeded("pr-" + job),
+                false);
+        // The look-up gets no reply, and the refund goes back to review.
+        ExpectedVersion review = store.toReview(store.claimed(job));
+
+        assertThat(
+                        resolution == Resolution.CONFIRM_SUCCEEDED
+                                ? confirm(review, null)
+                                : store.resolutions.applyAlone(ResolutionsTest.proposal(review, resolution)))
+                .isInstanceOf(Applied.class);
+
+        assertThat(store.rows.unread(job)).containsExactly(hint);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
     }
 
     private static ExpectedVersion failedOn(String payment) {
