@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,6 +38,8 @@ class BacklogGauges {
     private final Supplier<Backlog> numbers;
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
+    // Read by scrapes, by gauge name and tags.
+    private final Map<String, Map<Tags, Long>> values = new ConcurrentHashMap<>();
     // Starts at 1, because the application does not start without its database.
     private final AtomicInteger databaseUp;
 
@@ -58,7 +61,7 @@ class BacklogGauges {
             show(numbers.get());
             databaseUp.set(1);
         } catch (DatabaseFailedException unavailable) {
-            gauges.values().forEach(gauge -> gauge.register(List.of(), true));
+            gauges.values().forEach(gauge -> gauge.register(List.of()));
             if (databaseUp.getAndSet(0) == 1) {
                 LOG.warn("backlog metrics are unavailable until the database responds: {}", unavailable.getMessage());
             }
@@ -66,16 +69,23 @@ class BacklogGauges {
     }
 
     private void show(Backlog open) {
-        show("refund.jobs.open", open.jobs().stream().map(BacklogGauges::row).toList());
+        show("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
         show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         show("refund.provider.paused", rows("provider", paused(open)));
-        show("refund.orphans.open", List.of(Row.of(Tags.empty(), open.orphans())));
-        show("refund.events.dead", List.of(Row.of(Tags.empty(), open.deadEvents())));
+        show("refund.orphans.open", Map.of(Tags.empty(), open.orphans()));
+        show("refund.events.dead", Map.of(Tags.empty(), open.deadEvents()));
     }
 
-    private void show(String name, List<Row<?>> rows) {
-        gauges.computeIfAbsent(name, this::gauge).register(rows, true);
+    // Gauges stay registered and only their values change. Overwriting a MultiGauge removes and adds each row,
+    // so a concurrent scrape misses it, or sees it twice and fails.
+    private void show(String name, Map<Tags, Long> current) {
+        values.put(name, current);
+        List<Row<?>> rows = current.keySet().stream()
+                .<Row<?>>map(tags ->
+                        Row.of(tags, () -> values.getOrDefault(name, Map.of()).getOrDefault(tags, 0L)))
+                .toList();
+        gauges.computeIfAbsent(name, this::gauge).register(rows);
     }
 
     private MultiGauge gauge(String name) {
@@ -84,14 +94,13 @@ class BacklogGauges {
                 .register(registry);
     }
 
-    private static Row<?> row(Jobs jobs) {
-        return Row.of(Tags.of("provider", jobs.provider(), "state", jobs.state().word()), jobs.count());
+    private static Tags tags(Jobs jobs) {
+        return Tags.of("provider", jobs.provider(), "state", jobs.state().word());
     }
 
-    private static List<Row<?>> rows(String tag, Map<String, Long> values) {
-        return values.entrySet().stream()
-                .<Row<?>>map(value -> Row.of(Tags.of(tag, value.getKey()), value.getValue()))
-                .toList();
+    private static Map<Tags, Long> rows(String tag, Map<String, Long> counts) {
+        return counts.entrySet().stream()
+                .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
     }
 
     // Refunds in review wait for an operator, and have their own gauge.

@@ -12,6 +12,7 @@ import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Reviews;
+import io.micrometer.core.instrument.Gauge;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,21 @@ class BacklogGaugesTest {
         assertThat(value("refund.jobs.open", "provider", "ledger", "state", "manual_review"))
                 .isEqualTo(1);
         assertThat(value("refund.oldest.open.age", "provider", "ledger")).isBetween(600.0, 660.0);
+    }
+
+    @Test
+    void refresh_keeps_a_gauge_registered_so_that_a_concurrent_scrape_sees_it_once() {
+        scene.accepted();
+        gauges.read();
+        Gauge ready =
+                scene.registry.get("refund.jobs.open").tag("state", "ready").gauge();
+        scene.accepted();
+
+        gauges.read();
+
+        assertThat(scene.registry.get("refund.jobs.open").tag("state", "ready").gauge())
+                .isSameAs(ready);
+        assertThat(ready.value()).isEqualTo(2);
     }
 
     @Test
