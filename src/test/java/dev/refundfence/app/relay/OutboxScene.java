@@ -21,7 +21,6 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import java.util.List;
 import java.util.Map;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** An empty outbox on a real database, with time controlled by the test. */
@@ -73,13 +72,15 @@ final class OutboxScene implements AutoCloseable {
      * Makes retries due. Events that a relay holds stay held, because the hold is longer than any first retry delay.
      */
     void pauseIsOver() {
-        try {
-            sql.sql("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE tries > 0"
-                            + " AND next_try_at < UTC_TIMESTAMP(6) + INTERVAL 10 SECOND")
+        String waitsForRetry =
+                "tries > 0 AND next_try_at BETWEEN UTC_TIMESTAMP(6) AND UTC_TIMESTAMP(6) + INTERVAL 10 SECOND";
+        // Row by row: an UPDATE of a range takes gap locks, which deadlock with running relays.
+        for (Long id : sql.sql("SELECT id FROM outbox_events WHERE " + waitsForRetry)
+                .query(Long.class)
+                .list()) {
+            sql.sql("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE id = ? AND " + waitsForRetry)
+                    .param(id)
                     .update();
-        } catch (CannotAcquireLockException deadlock) {
-            // A deadlock with a relay; the server rolled us back.
-            pauseIsOver();
         }
     }
 

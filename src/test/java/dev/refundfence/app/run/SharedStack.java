@@ -8,8 +8,10 @@ import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +68,20 @@ final class SharedStack {
                         .with("REFUNDS_EVENTS_WEBHOOK_URL", "" + RECEIVER.address())
                         .with("REFUNDS_EVENTS_WEBHOOK_SECRET", Receiver.SECRET),
                 DatabaseStart::migrate);
+        printErrorsAtExit(FOLDER.resolve("application.log"));
+    }
+
+    // The folder is deleted at exit, and the cause of a 500 is only in this log. An open file stays readable.
+    private static void printErrorsAtExit(Path log) {
+        try {
+            BufferedReader lines = Files.newBufferedReader(log);
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> lines.lines()
+                            .filter(line -> line.contains("\"level\":\"ERROR\""))
+                            .forEach(System.err::println)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private SharedStack() {}
