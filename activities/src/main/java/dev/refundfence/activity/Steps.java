@@ -12,7 +12,7 @@ import org.slf4j.MDC;
 
 /**
  * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then
- * retries a database step, which is safe because each step checks its fence.
+ * retries a database step, which is safe because each step is idempotent or fenced.
  */
 final class Steps {
 

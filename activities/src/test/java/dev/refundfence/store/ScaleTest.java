@@ -116,7 +116,7 @@ class ScaleTest {
         oneRefund();
         new OverdueRefunds(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
         new OverdueRefunds(far.transactions, StoreFixture::account).contradicted(50, Duration.ofSeconds(30));
-        new OverdueRefunds(far.transactions, StoreFixture::account).matchLater(50);
+        new OverdueRefunds(far.transactions, StoreFixture::account).matchOrphans(50);
         new BacklogCounts(far.transactions).read();
         new Outbox(far.transactions).take(50, Duration.ofSeconds(30));
         List<String> asked = line.said().stream()

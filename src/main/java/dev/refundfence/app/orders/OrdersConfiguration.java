@@ -88,6 +88,6 @@ class OrdersConfiguration implements WebMvcConfigurer {
 
     @Bean
     EndpointDocs ordersCalls() {
-        return new EndpointDocs(OrderCalls.ALL);
+        return new EndpointDocs(OrderEndpointDocs.ALL);
     }
 }

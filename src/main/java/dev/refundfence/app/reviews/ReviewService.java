@@ -52,6 +52,7 @@ final class ReviewService {
 
     Outcome resolve(RefundKey key, ResolutionBody body, String operator) {
         long attempt = body.seenAttempt();
+        // Rejects an unknown resolution before the refund is read.
         body.wanted();
         Reviews.Snapshot standing = reviews.snapshot(key);
         if (standing == null) {

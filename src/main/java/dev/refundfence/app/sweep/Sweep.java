@@ -58,18 +58,22 @@ public final class Sweep {
     public Sweep(OverdueRefunds overdueRefunds, WorkflowClient client, Duration after, Duration lease) {
         this(
                 () -> page(overdueRefunds, after),
-                overdue -> {
-                    if (overdue.unanswered().compareTo(lease) >= 0) {
-                        RefundKey key = overdue.refund().key();
-                        terminateIfStuck(client, key, () -> overdueRefunds.hasBeenDueFor(key, lease));
-                    }
-                    boolean started = RefundStarts.startOrWake(client, overdue.refund());
-                    if (started) {
-                        overdueRefunds.started();
-                    }
-                    return started;
-                },
+                overdue -> wakeOrReplace(overdueRefunds, client, lease, overdue),
                 () -> match(overdueRefunds));
+    }
+
+    /** Signals the refund's run, or replaces one that has ignored the sweep for a whole lease. Returns whether a run was started. */
+    private static boolean wakeOrReplace(
+            OverdueRefunds overdueRefunds, WorkflowClient client, Duration lease, Overdue overdue) {
+        if (overdue.unanswered().compareTo(lease) >= 0) {
+            RefundKey key = overdue.refund().key();
+            terminateIfStuck(client, key, () -> overdueRefunds.hasBeenDueFor(key, lease));
+        }
+        boolean started = RefundStarts.startOrWake(client, overdue.refund());
+        if (started) {
+            overdueRefunds.reportStarted();
+        }
+        return started;
     }
 
     // A run sticks to its worker, even one that hangs or cannot reach the database or the provider. A new run may get
@@ -106,7 +110,7 @@ public final class Sweep {
     }
 
     private static void match(OverdueRefunds overdueRefunds) {
-        int matched = overdueRefunds.matchLater(PAGE);
+        int matched = overdueRefunds.matchOrphans(PAGE);
         if (matched > 0) {
             LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
         }

@@ -208,7 +208,7 @@ class RefundMetricsTest {
 
     @Test
     void refund_that_the_sweep_woke_is_counted() {
-        new OverdueRefunds(scene.transactions, provider -> "default").started();
+        new OverdueRefunds(scene.transactions, provider -> "default").reportStarted();
 
         assertThat(scene.count("refund.sweep.started")).isEqualTo(1);
     }

@@ -24,8 +24,7 @@ public record Money(long minor, String currency) {
             .collect(Collectors.toUnmodifiableSet());
 
     // The JDK also lists withdrawn currencies, metals, funds and test codes, so only countries' currencies are taken.
-    // Venezuela
-    // has two valid codes, and the JDK names only one.
+    // Venezuela has two valid codes, and the JDK names only one.
     private static final Set<String> IN_USE = Stream.concat(
                     Stream.of("VES"),
                     Stream.of(Locale.getISOCountries())

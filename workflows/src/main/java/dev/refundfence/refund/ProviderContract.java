@@ -239,7 +239,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
      * The provider's terms for webhooks, returns and amounts.
      *
      * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
-     * @param mayReturnFor how long after a success the money may still come back; zero: never
+     * @param mayReturnFor how long after a success the money may still come back; for documentation only, since a reported return is always looked up
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
      */

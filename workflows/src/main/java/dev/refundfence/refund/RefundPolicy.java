@@ -85,8 +85,7 @@ public final class RefundPolicy {
 
     private Decision onFailed(Failed failed) {
         // With one open send, that send failed. With several, a provider that executes failed refunds again may still
-        // pay when
-        // another arrives, so wait until none can arrive any more.
+        // pay when another arrives, so wait until none can arrive any more.
         boolean another = facts.openSends().size() > 1;
         if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
             return new Fail(failed.code());
@@ -100,8 +99,7 @@ public final class RefundPolicy {
 
     private Decision onDeclined(Declined declined) {
         // A refusal applies to one request. It applies to the whole refund if no other request can have been executed,
-        // or if the
-        // provider stores refusals: it would then have replayed an earlier request's reply instead.
+        // or if the provider stores refusals: it would then have replayed an earlier request's reply instead.
         String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
@@ -228,8 +226,7 @@ public final class RefundPolicy {
     private Decision sendNow() {
         String text = "no send can have reached the provider";
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
-        // backoff and a
-        // time limit, or it would loop unnoticed.
+        // backoff and a time limit, or it would loop unnoticed.
         if (hasExpired(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::restartedByPause))) {
             return review(ReviewReason.PROVIDER_UNREACHABLE, text + "; sent again and again in vain");
         }

@@ -88,8 +88,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     /** Claims at once if the provider's rate limit allows it, and otherwise waits at the gate. */
     private ClaimAnswer claim(RefundKey key) {
         // Update responses are delivered when the workflow task ends. An ordinary activity ends it, so that callers do
-        // not wait
-        // for the provider. A timer would too, but the server delays even the shortest by up to a second.
+        // not wait for the provider. A timer would too, but the server delays even the shortest by up to a second.
         RefundActivities steps = requests.drain() ? ordinary("claim, after answering the caller") : step("claim");
         UUID claimId = Workflow.randomUUID();
         ClaimAnswer claim = steps.claim(key, claimId);

@@ -31,8 +31,7 @@ public final class LedgerContract {
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEPT_FOR_EVER, Resend.REPLAYS_EVERY_ANSWER);
 
     // Our key is the entry's id, so a look-up is one request. It reads the primary, where a commit is visible at once,
-    // so one
-    // not-found is enough.
+    // so one not-found is enough.
     private static final LookupPromise LOOKUP =
             new LookupPromise(List.of(Way.MERCHANT_REFERENCE), Duration.ZERO, 1, Duration.ZERO, 1);
 
@@ -55,8 +54,7 @@ public final class LedgerContract {
     private static final double CALLS_PER_SECOND = 100;
 
     // Webhooks are signed, but only hints, because a look-up is cheap. A booked refund may be returned at any time.
-    // Amounts
-    // follow ISO 4217.
+    // Amounts follow ISO 4217.
     private static final Terms TERMS = new Terms(false, Terms.FOR_EVER, true, Map.of());
 
     private LedgerContract() {}

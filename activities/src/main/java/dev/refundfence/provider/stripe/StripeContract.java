@@ -17,14 +17,12 @@ import java.util.List;
 public final class StripeContract {
 
     // A key may expire after a day. Replies are stored once a request starts executing. A request refused before that
-    // stores
-    // nothing, so a refusal says nothing about an earlier copy.
+    // stores nothing, so a refusal says nothing about an earlier copy.
     private static final KeyPromise KEY = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 
     // Only search is documented as lagging, but lists are not guaranteed to be current, so one not-found is not enough.
-    // Two pages
-    // hold 200 refunds of one payment.
+    // Two pages hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP = new LookupPromise(
             List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2);
 

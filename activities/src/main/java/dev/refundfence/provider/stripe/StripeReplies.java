@@ -190,8 +190,7 @@ final class StripeReplies {
                         + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_intent_unexpected_state|payment_not_completed|payment_method_not_available");
 
         // Names errors without a code by a part of their message; the first match counts. The wording may change, so it
-        // only selects
-        // the refusal's code and whether it goes to review.
+        // only selects the refusal's code and whether it goes to review.
         private static final List<Map.Entry<String, String>> BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),

@@ -93,12 +93,12 @@ public final class OverdueRefunds {
     }
 
     /** Reports to the metrics that the sweep started a workflow run for an overdue refund. Stores nothing. */
-    public void started() {
+    public void reportStarted() {
         transactions.report(new MetricEvent.Swept());
     }
 
     /** Matches at most {@code limit} orphans to refunds and returns how many. See {@link OrphanMatcher}. */
-    public int matchLater(int limit) {
+    public int matchOrphans(int limit) {
         return orphans.matchNext(limit);
     }
 

@@ -29,7 +29,7 @@ public record Proposal(
     }
 
     /**
-     * The justification; both parts have at most 1000 characters.
+     * The justification; both parts have at most 1000 characters, the size of their columns. The review API allows 500.
      *
      * @param evidence where the proof is to be found
      * @param reason free text

@@ -54,11 +54,11 @@ class OrphanMatcherTest {
     void what_names_only_the_providers_id_is_matched_when_the_id_turns_up() {
         Fence fence = store.sending();
         long told = told(LEDGER, null, "pr-" + fence.jobId());
-        assertThat(sweeps.matchLater(10)).isZero();
+        assertThat(sweeps.matchOrphans(10)).isZero();
 
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
         assertThat(new Reviews(store.transactions).orphans(0, 10)).isEmpty();
@@ -72,7 +72,7 @@ class OrphanMatcherTest {
         Fence fence = store.held();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
     }
 
@@ -83,7 +83,7 @@ class OrphanMatcherTest {
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
         new EvidenceInbox(store.transactions).store(LEDGER, "0".repeat(64), line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
     }
 
@@ -93,7 +93,7 @@ class OrphanMatcherTest {
         told(LEDGER, null, "pr-" + fence.jobId());
         idTurnsUp(fence);
 
-        List<Object> answers = Together.run(Collections.nCopies(8, () -> sweeps.matchLater(10)));
+        List<Object> answers = Together.run(Collections.nCopies(8, () -> sweeps.matchOrphans(10)));
 
         assertThat(answers.stream().mapToInt(Integer.class::cast).sum()).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
@@ -107,7 +107,7 @@ class OrphanMatcherTest {
         told(LEDGER, "anothers-key", id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchLater(10)).isZero();
+        assertThat(sweeps.matchOrphans(10)).isZero();
         assertThat(store.rows.unread(fence.jobId())).isEmpty();
     }
 
@@ -125,8 +125,8 @@ class OrphanMatcherTest {
         told(LEDGER, null, id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchLater(10)).as("the first ten thousand").isZero();
-        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(10)).as("the first ten thousand").isZero();
+        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
     }
 
     @Test
@@ -137,8 +137,8 @@ class OrphanMatcherTest {
         told(LEDGER, null, id);
         idTurnsUp(fence);
 
-        assertThat(sweeps.matchLater(1)).isEqualTo(1);
-        assertThat(sweeps.matchLater(10)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(1)).isEqualTo(1);
+        assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
         List<String> byWhat = store.transactions.read(
                 sql -> sql.selectFrom(OBSERVATION_MATCHES).fetch(OBSERVATION_MATCHES.BY_WHAT));
         assertThat(byWhat).containsExactly("provider_refund_id", "provider_refund_id");

@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * The steps of a refund, run as local activities. Each checks the fence itself, so Temporal may run it twice or late. The four
- * writes are the same transaction under four names: it decides again from the stored evidence and returns what it did.
+ * The steps of a refund, run as local activities. Temporal may run any of them twice or late: each is idempotent or checks the
+ * fence. The four writes are one transaction, {@code FencedWrites.write}, which decides from the stored evidence. Their names only
+ * show the expected decision in Temporal's UI.
  */
 @ActivityInterface
 public interface RefundActivities {
@@ -43,19 +44,19 @@ public interface RefundActivities {
     @ActivityMethod(name = "reconcile")
     CallReport reconcile(Fence fence);
 
-    /** Books the refund. */
+    /** The write, expected to book the refund. */
     @ActivityMethod(name = "complete")
     WriteAnswer complete(Fence fence);
 
-    /** Releases the claim until the next call is due. */
+    /** The write, expected to release the claim until the next call is due. */
     @ActivityMethod(name = "reschedule")
     WriteAnswer reschedule(Fence fence);
 
-    /** Books that no money moved, or that it came back. */
+    /** The write, expected to book that no money moved, or that it came back. */
     @ActivityMethod(name = "fail")
     WriteAnswer fail(Fence fence);
 
-    /** Opens a review for an operator. */
+    /** The write, expected to open a review. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
 
@@ -75,7 +76,7 @@ public interface RefundActivities {
         /** After this the workflow continues without the call's result. */
         public static final Duration START_TO_CLOSE = Duration.ofSeconds(60);
 
-        /** The longest lease that may be configured: a call ends within its lease, and storing the reply may take 20 s more. */
+        /** The longest lease that may be configured: a call ends within its lease, storing the reply may take 20 s more, and 5 s are spare. */
         public static final Duration LONGEST_LEASE = START_TO_CLOSE.minusSeconds(25);
 
         private CallLimits() {}

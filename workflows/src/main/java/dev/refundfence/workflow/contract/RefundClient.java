@@ -185,8 +185,7 @@ public final class RefundClient {
         // Prefer the signature as update id: anyone can compute the hash and use it first for a different update.
         Acceptance answer = accept(order, request, Objects.requireNonNullElse(order.signature(), request.hash()));
         // Temporal replays the result of a known update id, even after the run has closed. An unstored refusal may be
-        // outdated
-        // (the payment may be registered by now), so repeat the request with a new id.
+        // outdated (the payment may be registered by now), so repeat the request with a new id.
         boolean mayBeOld = answer instanceof Acceptance.Refused r && !r.code().isStored();
         return mayBeOld ? accept(order, request, request.hash() + "/" + RefundRuns.freshId()) : answer;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Describes the intake's operations for the OpenAPI document. */
-final class OrderCalls {
+final class OrderEndpointDocs {
 
     private static final Map<String, String> ANSWERED = Map.of("200", "Answered");
     private static final Instant ASKED = Instant.parse("2026-12-01T09:30:00Z");
@@ -132,7 +132,7 @@ final class OrderCalls {
                             OrderProblem.ALREADY_CLOSED,
                             OrderProblem.IN_PROGRESS)));
 
-    private OrderCalls() {}
+    private OrderEndpointDocs() {}
 
     private static List<ProblemCode> codes(ProblemCode... own) {
         return Stream.concat(Stream.of(OrderProblem.RATE_LIMITED), Stream.of(own))
