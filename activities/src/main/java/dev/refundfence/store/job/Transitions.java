@@ -69,14 +69,18 @@ public final class Transitions {
     }
 
     private static Collection<Observation> notEvaluated(RefundHistory history, RefundTransitions.Row transition) {
+        List<Observation> left = new ArrayList<>();
         // Only a holder's write evaluates evidence.
-        boolean evaluated = transition.from() == RefundState.RUNNING && transition.to() != RefundState.RUNNING;
+        if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
+            left.addAll(history.unread().keySet());
+        }
         // A hint may be newer than the reply that closes the refund, or its look-up may have got no reply.
-        boolean closes = transition.to().isClosed();
-        return history.observations().stream()
-                .filter(observation -> (closes && !observation.verified())
-                        || (!evaluated && history.unread().containsKey(observation)))
-                .toList();
+        if (transition.to().isClosed()) {
+            history.observations().stream()
+                    .filter(observation -> !observation.verified())
+                    .forEach(left::add);
+        }
+        return left;
     }
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
