@@ -7,8 +7,15 @@ import dev.refundfence.services.Ports;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundClient;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -64,11 +72,39 @@ class RealClientTest {
         int port = Ports.free();
         WorkflowServiceStubs server = WorkflowFixture.connect("127.0.0.1:" + port);
         RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, fixture.client.getOptions()));
-        var request = BackgroundCall.start(() -> shop.request(fixture.order)).isIn("executeMultiOperation");
+        var request = BackgroundCall.start(() -> shop.request(fixture.order)).isIn("isUnreachable");
 
         TcpProxy proxy = TcpProxy.open(port, TemporalServer.shared().address());
         try (proxy) {
             assertThat(request.answer()).isEqualTo(new Acceptance.Accepted());
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    @Test
+    void a_first_contact_that_outlasts_the_sdks_own_limit_is_repeated() {
+        AtomicBoolean first = new AtomicBoolean(true);
+        ClientInterceptor slowOnce = new ClientInterceptor() {
+            @Override
+            public <Q, R> ClientCall<Q, R> interceptCall(
+                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                if (first.getAndSet(false)) {
+                    while (!options.getDeadline().isExpired()) {
+                        Thread.onSpinWait();
+                    }
+                }
+                return next.newCall(method, options);
+            }
+        };
+        WorkflowServiceStubs server = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(TemporalServer.shared().address())
+                .setSystemInfoTimeout(Duration.ofMillis(500))
+                .addGrpcClientInterceptor(slowOnce)
+                .build());
+        try {
+            RefundClient shop = new RefundClient(WorkflowClient.newInstance(server, fixture.client.getOptions()));
+            assertThat(shop.request(fixture.order)).isEqualTo(new Acceptance.Accepted());
         } finally {
             server.shutdownNow();
         }

@@ -42,6 +42,7 @@ final class RefundRuns {
     // A run takes milliseconds to close, so more failures than this have another cause.
     private static final int TRIES = 8;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration CONNECT_PAUSE = Duration.ofMillis(100);
 
     private final WorkflowClient client;
     private final WorkflowClient openOnly;
@@ -128,9 +129,9 @@ final class RefundRuns {
         }
     }
 
-    private static <R> R startAndAwait(WorkflowStub run, Object order, Class<R> type, Deadline deadline)
+    private <R> R startAndAwait(WorkflowStub run, Object order, Class<R> type, Deadline deadline)
             throws TimeoutException {
-        var unused = deadline.run(() -> run.start(order));
+        var unused = whenConnected(deadline, () -> run.start(order));
         return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
@@ -153,11 +154,32 @@ final class RefundRuns {
         }
     }
 
-    private static <R> R withDeadline(String workflowId, Deadline deadline, Supplier<R> request) {
+    private <R> R withDeadline(String workflowId, Deadline deadline, Supplier<R> request) {
         try {
-            return deadline.run(request);
+            return whenConnected(deadline, request);
         } catch (TimeoutException | StatusRuntimeException e) {
             throw noResponse(workflowId, e);
+        }
+    }
+
+    private <R> R whenConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
+        return deadline.run(() -> {
+            while (!deadline.isOver() && isUnreachable()) {
+                deadline.pause(CONNECT_PAUSE);
+            }
+            return request.get();
+        });
+    }
+
+    // Before its first request the SDK reads the server's capabilities, and gives up on that after five seconds. It caches them.
+    private boolean isUnreachable() {
+        try {
+            var unused = client.getWorkflowServiceStubs().getServerCapabilities().get();
+            return false;
+        } catch (StatusRuntimeException e) {
+            // The request itself reports any other failure, such as wrong credentials.
+            Status.Code code = e.getStatus().getCode();
+            return code == Status.Code.DEADLINE_EXCEEDED || code == Status.Code.UNAVAILABLE;
         }
     }
 
