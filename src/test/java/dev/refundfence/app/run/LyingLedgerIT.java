@@ -46,7 +46,10 @@ class LyingLedgerIT {
 
     @Test
     void a_refund_that_a_webhook_told_of_is_not_sent_again_while_look_ups_do_not_show_it() {
-        asked("told", "webhook_first", "cut_reply times=1", "hide ms=2500");
+        asked("told", "webhook_first", "cut_reply times=1", "hide");
+        shop.awaitAttempt("told", "reconcile not_found");
+
+        shop.ledger().clearFaults();
 
         succeeds("told");
 

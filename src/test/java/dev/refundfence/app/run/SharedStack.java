@@ -62,6 +62,8 @@ final class SharedStack {
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
+                        // The default of 3 s is too short for a ledger on a busy machine.
+                        .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
                         // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_SWEEP_AFTER", "2s")

@@ -195,9 +195,11 @@ final class Shop implements AutoCloseable {
 
     /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
     void backdateEvents(String time) {
-        updates.sql("UPDATE outbox_events SET next_try_at = next_try_at - INTERVAL " + time
-                        + ", first_tried_at = first_tried_at - INTERVAL " + time + " WHERE next_try_at IS NOT NULL")
-                .update();
+        // By id: an UPDATE through the index of due times can deadlock with the relay.
+        String update = "UPDATE outbox_events SET next_try_at = next_try_at - INTERVAL %1$s,"
+                + " first_tried_at = first_tried_at - INTERVAL %1$s WHERE id = ? AND next_try_at IS NOT NULL";
+        var ids = updates.sql("SELECT id FROM outbox_events").query(Long.class).list();
+        ids.forEach(id -> updates.sql(update.formatted(time)).param(id).update());
     }
 
     /** The refund's booked amount and its payment's reserved amount, in minor units: {@code 1500, reserved 0}. */

@@ -171,10 +171,12 @@ final class RefundRuns {
         });
     }
 
-    // Before its first request the SDK reads the server's capabilities, and gives up on that after five seconds. It caches them.
+    // Before its first request the SDK reads the server's capabilities, and gives up on that after five seconds. It
+    // caches them.
     private boolean isUnreachable() {
         try {
-            var unused = client.getWorkflowServiceStubs().getServerCapabilities().get();
+            var unused =
+                    client.getWorkflowServiceStubs().getServerCapabilities().get();
             return false;
         } catch (StatusRuntimeException e) {
             // The request itself reports any other failure, such as wrong credentials.
