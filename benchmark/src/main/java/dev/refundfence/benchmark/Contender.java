@@ -27,6 +27,10 @@ final class Contender {
             "-Xmx512m",
             // The optimising compiler would not finish within the run, which would then measure compiling.
             "-XX:TieredStopAtLevel=1",
+            // By default, code that runs once a refund is still interpreted after the warm-up's few hundred refunds:
+            // the JVM waits for 200 calls, and for a multiple of that while its compiler has a queue.
+            "-XX:CompileThresholdScaling=0.1",
+            "-XX:Tier3LoadFeedback=10000",
             "-XX:ReservedCodeCacheSize=240m",
             // Else compiler threads end, and take their processor time with them.
             "-XX:-UseDynamicNumberOfCompilerThreads");
