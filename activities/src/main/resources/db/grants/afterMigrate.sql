@@ -1,7 +1,7 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
-GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, excess_minor, disputed) ON `${schema}`.payments TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, swept_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, not_before, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
@@ -10,6 +10,8 @@ GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (state, amount_minor, currency, counted_minor, counted_at, updated_at) ON `${schema}`.outside_money TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.reported_refunds TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO ${accounts};

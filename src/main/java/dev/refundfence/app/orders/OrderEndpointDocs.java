@@ -18,7 +18,20 @@ final class OrderEndpointDocs {
     private static final Instant DONE = Instant.parse("2026-12-01T09:30:02Z");
 
     private static final PaymentAnswer PAYMENT = new PaymentAnswer(
-            "pay-1001", "ledger", "default", "wallet-7/order-1001", "TWD", 4500, 0, 1500, 0, 3000, false, null);
+            "pay-1001",
+            "ledger",
+            "default",
+            "wallet-7/order-1001",
+            "TWD",
+            4500,
+            0,
+            0,
+            1500,
+            0,
+            3000,
+            false,
+            null,
+            null);
     private static final RefundAnswer REFUND = new RefundAnswer(
             "refund-7731",
             "web-shop",

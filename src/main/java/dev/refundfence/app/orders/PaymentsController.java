@@ -3,10 +3,12 @@ package dev.refundfence.app.orders;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -15,6 +17,7 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +66,8 @@ class PaymentsController {
         RequestReader.Request<PaymentBody> call = requests.read(request, PaymentBody.class);
         return switch (registrations.register(parsed(call.scope(), paymentId, call.body()))) {
             case RegisterAnswer.Registered r ->
-                ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment(), null));
-            case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment(), null));
+                ResponseEntity.status(HttpStatus.CREATED).body(PaymentAnswer.of(r.payment()));
+            case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
             case RegisterAnswer.Conflict c ->
                 throw OrderProblem.of(
                         PaymentRefusal.PAYMENT_CONFLICT,
@@ -82,7 +85,7 @@ class PaymentsController {
         RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
         Optional<StoredPayment> stored = payments.dispute(
                 new Scope(call.scope()), named(paymentId), call.body().disputed());
-        return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)), null);
+        return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)));
     }
 
     @GetMapping
@@ -96,7 +99,10 @@ class PaymentsController {
                         .stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList();
-        return PaymentAnswer.of(stored, newest);
+        List<OutsideAnswer> outside = payments.outsideMoney(scope, paymentId, REFUNDS).stream()
+                .map(OutsideAnswer::of)
+                .toList();
+        return PaymentAnswer.of(stored, newest, outside);
     }
 
     private static PaymentRequest parsed(String scope, String paymentId, PaymentBody body) {
@@ -129,8 +135,10 @@ class PaymentsController {
     /**
      * A payment as its caller sees it. Amounts are in minor units.
      *
+     * @param outsideMinor what left other than by this service's refunds
      * @param refundableMinor the amount that can still be refunded
      * @param refunds its newest refunds, at most {@link PaymentsController#REFUNDS}; only in the response to GET
+     * @param outside likewise, the newest entries of {@code outsideMinor}
      */
     record PaymentAnswer(
             String paymentId,
@@ -141,12 +149,19 @@ class PaymentsController {
             long capturedMinor,
             long reservedMinor,
             long refundedMinor,
+            long outsideMinor,
             long excessMinor,
             long refundableMinor,
             boolean disputed,
-            @Nullable List<RefundAnswer> refunds) {
+            @Nullable List<RefundAnswer> refunds,
+            @Nullable List<OutsideAnswer> outside) {
 
-        static PaymentAnswer of(StoredPayment stored, @Nullable List<RefundAnswer> refunds) {
+        static PaymentAnswer of(StoredPayment stored) {
+            return of(stored, null, null);
+        }
+
+        static PaymentAnswer of(
+                StoredPayment stored, @Nullable List<RefundAnswer> refunds, @Nullable List<OutsideAnswer> outside) {
             return new PaymentAnswer(
                     stored.payment().paymentId(),
                     stored.payment().at().provider(),
@@ -156,10 +171,44 @@ class PaymentsController {
                     stored.payment().captured().minor(),
                     stored.reservedMinor(),
                     stored.refundedMinor(),
+                    stored.outsideMinor(),
                     stored.excessMinor(),
                     stored.refundableMinor(),
                     stored.disputed(),
-                    refunds);
+                    refunds,
+                    outside);
+        }
+    }
+
+    /**
+     * Money that left the payment elsewhere; the fields are those of {@link OutsideMoney.StoredEntry}.
+     *
+     * @param amountMinor null with {@code currency} while the amount is unknown
+     */
+    record OutsideAnswer(
+            String kind,
+            String reference,
+            String state,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            long countedMinor,
+            String source,
+            Instant createdAt,
+            Instant updatedAt) {
+
+        static OutsideAnswer of(OutsideMoney.StoredEntry stored) {
+            OutsideMoney.Entry entry = stored.entry();
+            Money amount = entry.amount();
+            return new OutsideAnswer(
+                    entry.kind().word(),
+                    entry.reference(),
+                    entry.state().word(),
+                    amount == null ? null : amount.minor(),
+                    amount == null ? null : amount.currency(),
+                    stored.countedMinor(),
+                    entry.source(),
+                    stored.createdAt(),
+                    stored.updatedAt());
         }
     }
 }

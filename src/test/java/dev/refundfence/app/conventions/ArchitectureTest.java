@@ -26,7 +26,8 @@ class ArchitectureTest {
     /** Lowest first. A package may use only the packages of lower levels. */
     private static final List<List<String>> STORE_LEVELS = List.of(
             List.of("database"),
-            List.of("evidence", "payment", "outbox"),
+            List.of("evidence", "outbox"),
+            List.of("payment"),
             List.of("job"),
             List.of("inbox", "intake"),
             List.of("review"),

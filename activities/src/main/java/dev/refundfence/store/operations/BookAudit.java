@@ -1,5 +1,6 @@
 package dev.refundfence.store.operations;
 
+import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -8,6 +9,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.review.Resolution;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ public final class BookAudit {
     /**
      * An inconsistency in the books.
      *
-     * @param what a balance column, {@code payment_refunds} or {@code number of payments}
+     * @param what a balance column, {@code payment_refunds}, {@code outside_money} or {@code number of payments}
      * @param where the payment or refund, with its scope
      * @param recomputed what the other rows give; minor units
      * @param stored what is stored; minor units
@@ -54,6 +56,7 @@ public final class BookAudit {
             found.addAll(successesWithoutRow(sql));
             found.addAll(rowsWithoutSuccess(sql));
             found.addAll(refundsWithoutPayment(sql));
+            found.addAll(countedTwice(sql));
             return found;
         });
     }
@@ -69,12 +72,21 @@ public final class BookAudit {
                 .where(PAYMENT_REFUNDS.SCOPE.eq(PAYMENTS.SCOPE))
                 .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .and(PAYMENT_REFUNDS.RETURNED_AT.isNull()));
+        Field<BigDecimal> outside = orZero(DSL.select(DSL.sum(OUTSIDE_MONEY.COUNTED_MINOR))
+                .from(OUTSIDE_MONEY)
+                .where(OUTSIDE_MONEY.SCOPE.eq(PAYMENTS.SCOPE))
+                .and(OUTSIDE_MONEY.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .and(OutsideMoney.COUNTS));
         Field<Long> excess = DSL.greatest(
                 DSL.inline(0L),
-                PAYMENTS.RESERVED_MINOR.plus(PAYMENTS.REFUNDED_MINOR).minus(PAYMENTS.CAPTURED_MINOR));
+                PAYMENTS.RESERVED_MINOR
+                        .plus(PAYMENTS.REFUNDED_MINOR)
+                        .plus(PAYMENTS.OUTSIDE_MINOR)
+                        .minus(PAYMENTS.CAPTURED_MINOR));
         List<BookDifference> found =
                 new ArrayList<>(differing(sql, PAYMENTS.RESERVED_MINOR, reserved.coerce(Long.class)));
         found.addAll(differing(sql, PAYMENTS.REFUNDED_MINOR, refunded.coerce(Long.class)));
+        found.addAll(differing(sql, PAYMENTS.OUTSIDE_MINOR, outside.coerce(Long.class)));
         found.addAll(differing(sql, PAYMENTS.EXCESS_MINOR, excess));
         return found;
     }
@@ -85,6 +97,20 @@ public final class BookAudit {
                 .where(stored.ne(recomputed))
                 .fetch(row -> new BookDifference(
                         stored.getName(), "payment " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    }
+
+    /** Provider refunds that count both as ours and as outside refunds. */
+    private static List<BookDifference> countedTwice(DSLContext sql) {
+        return sql.select(OUTSIDE_MONEY.SCOPE, OUTSIDE_MONEY.PAYMENT_ID, OUTSIDE_MONEY.COUNTED_MINOR)
+                .from(OUTSIDE_MONEY)
+                .join(PAYMENT_REFUNDS)
+                .on(PAYMENT_REFUNDS.SCOPE.eq(OUTSIDE_MONEY.SCOPE))
+                .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(OUTSIDE_MONEY.PAYMENT_ID))
+                .and(PAYMENT_REFUNDS.PROVIDER_REFUND_ID.eq(OUTSIDE_MONEY.REFERENCE))
+                .where(OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.REFUND.word()))
+                .and(OutsideMoney.COUNTS)
+                .fetch(row -> new BookDifference(
+                        "outside_money", "payment " + row.value1() + "/" + row.value2(), 0, row.value3()));
     }
 
     private static List<BookDifference> refundsWithoutPayment(DSLContext sql) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.refund.Money;
+import dev.refundfence.schema.tables.records.OutsideMoneyRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
 import java.time.Instant;
@@ -20,14 +21,35 @@ public final class RefundEvent {
 
     /** {@code moved}: what was booked, which may differ from what was ordered; null if nothing was. */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
+        insert(sql, row.getId(), type, payload(row, moved), row.getUpdatedAt());
+    }
+
+    /** For outside money. Its events are kept in order like a refund's, under the negative of its id. */
+    public static void publish(DSLContext sql, String type, String provider, OutsideMoneyRecord row) {
+        ObjectNode money = JsonNodeFactory.instance.objectNode();
+        money.put("scope", row.getScope());
+        money.put("payment_id", row.getPaymentId());
+        money.put("provider", provider);
+        money.put("kind", row.getKind());
+        money.put("reference", row.getReference());
+        money.put("state", row.getState());
+        money.put("amount_minor", row.getAmountMinor());
+        money.put("currency", row.getCurrency());
+        money.put("source", row.getSource());
+        money.put("created_at", text(row.getCreatedAt()));
+        money.put("updated_at", text(row.getUpdatedAt()));
+        insert(sql, -row.getId(), type, money.removeIf(JsonNode::isNull).toString(), row.getUpdatedAt());
+    }
+
+    private static void insert(DSLContext sql, long jobId, String type, String payload, Instant at) {
         PlainSql.execute(
                 sql,
                 "INSERT INTO outbox_events (event_id, job_id, type, payload, created_at) VALUES (?, ?, ?, ?, ?)",
                 UUID.randomUUID().toString(),
-                row.getId(),
+                jobId,
                 type,
-                payload(row, moved),
-                row.getUpdatedAt());
+                payload,
+                at);
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data and events have

@@ -1,6 +1,7 @@
 package dev.refundfence.store.outbox;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.store.database.DatabaseClock;
@@ -29,8 +30,8 @@ public final class UndeliveredEvents {
      * @param id its row
      * @param eventId its webhook-id
      * @param type the event type
-     * @param scope the scope of its refund
-     * @param operationKey the operation key of its refund
+     * @param scope the scope of its refund or payment
+     * @param operationKey the operation key of its refund; for outside money, the reference
      * @param happenedAt when the change was made
      * @param tries the number of tries since it was created or last redriven
      * @param trouble why the last try failed; null if none did
@@ -94,8 +95,8 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.ID,
                         OUTBOX_EVENTS.EVENT_ID,
                         OUTBOX_EVENTS.TYPE,
-                        REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
+                        DSL.coalesce(REFUND_JOBS.SCOPE, OUTSIDE_MONEY.SCOPE),
+                        DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTSIDE_MONEY.REFERENCE),
                         OUTBOX_EVENTS.CREATED_AT,
                         OUTBOX_EVENTS.TRIES,
                         OUTBOX_EVENTS.TROUBLE,
@@ -105,7 +106,9 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.REDRIVEN_AT,
                         OUTBOX_EVENTS.REDRIVE_REASON)
                 .from(OUTBOX_EVENTS)
-                .join(REFUND_JOBS)
+                .leftJoin(OUTSIDE_MONEY)
+                .on(OUTSIDE_MONEY.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))
+                .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
                 .where(since.isNotNull())
                 .and(behind)

@@ -19,7 +19,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a payment's reserved and refunded amounts. Accepting a refund reserves its amount. Only two things free it:
+ * Keeps a payment's reserved, refunded and outside amounts. Accepting a refund reserves its amount. Only two things free it:
  * {@link #book} when the refund succeeds, and {@link #release} when it fails or is cancelled. An unknown outcome or a
  * review keeps it reserved.
  *
@@ -80,7 +80,7 @@ public final class Balances {
         int rows = PlainSql.execute(
                 sql,
                 "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE scope = ? AND payment_id = ? "
-                        + "AND NOT disputed AND reserved_minor + refunded_minor - excess_minor + ? <= captured_minor",
+                        + "AND NOT disputed AND reserved_minor + refunded_minor + outside_minor - excess_minor + ? <= captured_minor",
                 amountMinor,
                 job.getScope(),
                 job.getPaymentId(),
@@ -108,7 +108,13 @@ public final class Balances {
                 foreign ? job.getAmountMinor() : null,
                 job.getProviderRefundId(),
                 job.getUpdatedAt());
-        shift(sql, job, reserved, counted);
+        // The first UPDATE serves the usual payment, which has no outside money. On any other, this refund may have
+        // been
+        // counted as an outside refund before its id was known.
+        if (!tryToShift(sql, job, reserved, counted, " AND outside_minor = 0")) {
+            shift(sql, job, reserved, counted);
+            OutsideMoney.adopt(sql, job);
+        }
         return moved;
     }
 
@@ -149,15 +155,23 @@ public final class Balances {
         return new Money(booked.value2(), booked.value3());
     }
 
-    // The excess (reserved plus refunded, above captured) is recomputed on every change. If it stayed after a release,
+    // The excess (reserved, refunded and outside money above captured) is recomputed on every change. If it stayed
+    // after a release,
     // the payment would offer room that it does not have. It is assigned first, because MySQL evaluates assignments
     // from left to right and it needs the old sums.
     private static void shift(DSLContext sql, RefundJobsRecord job, long released, long refunded) {
+        if (!tryToShift(sql, job, released, refunded, "")) {
+            throw new IllegalStateException("the reservation of refund " + key(job) + " is missing on payment "
+                    + job.getPaymentId() + ": run ./refunds verify");
+        }
+    }
+
+    private static boolean tryToShift(DSLContext sql, RefundJobsRecord job, long released, long refunded, String also) {
         int rows = PlainSql.execute(
                 sql,
-                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + ? - "
+                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + outside_minor + ? - "
                         + "captured_minor), reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? "
-                        + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?",
+                        + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?" + also,
                 refunded - released,
                 released,
                 refunded,
@@ -165,10 +179,19 @@ public final class Balances {
                 job.getPaymentId(),
                 released,
                 -refunded);
-        if (rows != 1) {
-            throw new IllegalStateException("the reservation of refund " + key(job) + " is missing on payment "
-                    + job.getPaymentId() + ": run ./refunds verify");
-        }
+        return rows == 1;
+    }
+
+    /** Adds {@code minor}, which may be negative, to the outside money of a payment that is locked. */
+    static void shiftOutside(DSLContext sql, String scope, String paymentId, long minor) {
+        PlainSql.execute(
+                sql,
+                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + outside_minor + ? - "
+                        + "captured_minor), outside_minor = outside_minor + ? WHERE scope = ? AND payment_id = ?",
+                minor,
+                minor,
+                scope,
+                paymentId);
     }
 
     private static RefundKey key(RefundJobsRecord job) {

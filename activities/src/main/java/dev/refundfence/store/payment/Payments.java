@@ -10,6 +10,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.util.List;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +30,21 @@ public final class Payments {
      * @param payment what was captured
      * @param reservedMinor reserved for open refunds
      * @param refundedMinor refunded and not returned
-     * @param excessMinor by how much reserved plus refunded exceeds the captured amount
+     * @param outsideMinor gone other than by our refunds; see {@link OutsideMoney}
+     * @param excessMinor by how much the sum of these three exceeds the captured amount
      * @param disputed if true, the payment accepts no refund
      */
     public record StoredPayment(
-            Payment payment, long reservedMinor, long refundedMinor, long excessMinor, boolean disputed) {
+            Payment payment,
+            long reservedMinor,
+            long refundedMinor,
+            long outsideMinor,
+            long excessMinor,
+            boolean disputed) {
 
         /** What may still be refunded; never negative. */
         public long refundableMinor() {
-            return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor;
+            return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
         }
 
         static StoredPayment of(PaymentsRecord row) {
@@ -49,6 +56,7 @@ public final class Payments {
                             new Money(row.getCapturedMinor(), row.getCurrency())),
                     row.getReservedMinor(),
                     row.getRefundedMinor(),
+                    row.getOutsideMinor(),
                     row.getExcessMinor(),
                     row.getDisputed());
         }
@@ -118,6 +126,11 @@ public final class Payments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
+    /** The payment's newest outside money, at most {@code limit} entries; empty if this caller has no such payment. */
+    public List<OutsideMoney.StoredEntry> outsideMoney(Scope scope, String paymentId, int limit) {
+        return transactions.read(sql -> OutsideMoney.list(sql, scope.value(), paymentId, limit));
+    }
+
     /**
      * Sets or clears the dispute flag. A disputed payment accepts no new refund, and none of its refunds is sent.
      * Returns the updated payment; empty if this caller has no such payment.
@@ -146,6 +159,6 @@ public final class Payments {
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
         return new RegisterAnswer.Registered(
-                new StoredPayment(payment, 0, 0, 0, Disputes.markIfOpen(sql, payment.at())));
+                new StoredPayment(payment, 0, 0, 0, 0, Disputes.markIfOpen(sql, payment.at())));
     }
 }
