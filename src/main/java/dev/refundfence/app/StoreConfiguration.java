@@ -14,6 +14,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
@@ -97,6 +98,11 @@ class StoreConfiguration {
     @Bean
     Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
         return new Claims(transactions, new Claims.Holder(workerName(), properties.lease()), accounts(providers));
+    }
+
+    @Bean
+    Holds holds(Transactions transactions) {
+        return new Holds(transactions);
     }
 
     @Bean

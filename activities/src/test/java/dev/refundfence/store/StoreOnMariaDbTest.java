@@ -12,11 +12,13 @@ import dev.refundfence.store.job.EvidenceRuleTest;
 import dev.refundfence.store.job.FencedCallsTest;
 import dev.refundfence.store.job.FencedWritesTest;
 import dev.refundfence.store.job.GhostTest;
+import dev.refundfence.store.job.HoldsTest;
 import dev.refundfence.store.job.RateLimitedClaimsTest;
 import dev.refundfence.store.job.TransitionsTest;
 import dev.refundfence.store.operations.BookAuditTest;
 import dev.refundfence.store.operations.OverdueRefundsTest;
 import dev.refundfence.store.outbox.OutboxTest;
+import dev.refundfence.store.payment.DisputesTest;
 import dev.refundfence.store.review.MovedMoneyTest;
 import dev.refundfence.store.review.ResolutionsTest;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +58,12 @@ class StoreOnMariaDbTest {
 
     @Nested
     class Claim extends ClaimsTest {}
+
+    @Nested
+    class Dispute extends DisputesTest {}
+
+    @Nested
+    class Hold extends HoldsTest {}
 
     @Nested
     class Evidence extends EvidenceRuleTest {}

@@ -1,5 +1,6 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
@@ -8,6 +9,7 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
@@ -19,7 +21,6 @@ import dev.refundfence.workflow.contract.PaymentOrders;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -42,12 +43,22 @@ class PaymentsController {
     private final Registrations registrations;
     private final Payments payments;
     private final RefundQueries refunds;
+    private final Holds holds;
+    private final WorkflowWaker waker;
 
-    PaymentsController(RequestReader requests, Registrations registrations, Payments payments, RefundQueries refunds) {
+    PaymentsController(
+            RequestReader requests,
+            Registrations registrations,
+            Payments payments,
+            RefundQueries refunds,
+            Holds holds,
+            WorkflowWaker waker) {
         this.requests = requests;
         this.registrations = registrations;
         this.payments = payments;
         this.refunds = refunds;
+        this.holds = holds;
+        this.waker = waker;
     }
 
     /** The body of a registration. */
@@ -83,9 +94,12 @@ class PaymentsController {
     @PostMapping("/dispute")
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
         RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
-        Optional<StoredPayment> stored = payments.dispute(
-                new Scope(call.scope()), named(paymentId), call.body().disputed());
-        return PaymentAnswer.of(stored.orElseThrow(() -> notFound(paymentId)));
+        Scope scope = new Scope(call.scope());
+        StoredPayment stored = payments.dispute(
+                        scope, named(paymentId), call.body().disputed())
+                .orElseThrow(() -> notFound(paymentId));
+        holds.recheck(scope, paymentId).forEach(waker::wake);
+        return PaymentAnswer.of(stored);
     }
 
     @GetMapping

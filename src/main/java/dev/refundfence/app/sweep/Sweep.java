@@ -104,8 +104,11 @@ public final class Sweep {
 
     // Overdue refunds come first, so that new evidence never delays them.
     private static List<Overdue> page(OverdueRefunds overdueRefunds, Duration after) {
-        return Stream.concat(
-                        overdueRefunds.overdue(PAGE, after).stream(), overdueRefunds.contradicted(PAGE, after).stream())
+        return Stream.of(
+                        overdueRefunds.overdue(PAGE, after),
+                        overdueRefunds.contradicted(PAGE, after),
+                        overdueRefunds.noLongerHeld(PAGE))
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -59,9 +59,11 @@ class WebhookController {
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
-                if (inbox.store(endpoint.source(), dispute)) {
+                EvidenceInbox.DisputeAnswer stored = inbox.store(endpoint.source(), dispute);
+                if (stored.applied()) {
                     LOG.warn("payment_disputed: {} reported {}", provider, dispute);
                 }
+                stored.wake().forEach(waker::wake);
             }
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }

@@ -18,6 +18,7 @@ import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
@@ -103,6 +104,7 @@ final class IntakeFixture implements AutoCloseable {
                 () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerGateway.CONTRACT));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
+        put(beans, Holds.class, () -> new Holds(transactions));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
         put(beans, WorkflowWaker.class, () -> new WorkflowWaker(started::add, refund -> {}, refunds));
     }

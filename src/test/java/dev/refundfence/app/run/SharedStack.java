@@ -57,6 +57,7 @@ final class SharedStack {
                                         "review-shop",
                                         "victim",
                                         "cases",
+                                        "disputes",
                                         "thief"))
                         .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")

@@ -28,8 +28,12 @@ public sealed interface BeginAnswer {
         UNREAD_EVIDENCE,
         /** Sends are paused, this process has another account, or the request cannot be sent as it is. */
         PAUSED,
+        /** A dispute of the payment was lost after the refund was accepted. */
+        DISPUTE_LOST,
         /** The payment is disputed. */
         DISPUTED,
+        /** Money was given back in another way, and the payment no longer covers its open refunds. */
+        EXCEEDS_REFUNDABLE,
         /** An earlier send is open, and the provider may have expired its key. */
         KEY_TOO_OLD,
         /** The remaining lease is shorter than the call's time-outs. */

@@ -1,17 +1,42 @@
 package dev.refundfence.refund;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A chargeback reported by a provider.
+ * One report of a chargeback by a provider.
  *
  * @param id the provider's id of the dispute, at most 255 characters
  * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters
- * @param won whether the merchant keeps the money; false while it is open, and when it is lost
+ * @param amount what is disputed, above zero; null if unknown, which counts as the whole payment
+ * @param reportedAt by the provider's clock; null if unknown
  */
-public record Dispute(String id, List<String> providerPaymentIds, boolean won) {
+public record Dispute(
+        String id,
+        List<String> providerPaymentIds,
+        Status status,
+        @Nullable Money amount,
+        @Nullable Instant reportedAt) {
+
     /** Takes a copy. */
     public Dispute {
         providerPaymentIds = List.copyOf(providerPaymentIds);
+    }
+
+    /** How the dispute stands. */
+    public enum Status {
+        /** Not decided yet. */
+        OPEN,
+        /** The merchant keeps the money. */
+        WON,
+        /** The customer keeps the money. */
+        LOST;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

@@ -29,8 +29,10 @@ import java.util.Optional;
  */
 public final class RefundPolicy {
 
-    // Begin-call refuses a disputed payment with this code, which arrives here as the cause of a NotSent.
+    // Begin-call refuses a send with these codes, which arrive here as the cause of a NotSent.
     private static final String DISPUTED = BeginAnswer.Reason.DISPUTED.word();
+    private static final String DISPUTE_LOST = BeginAnswer.Reason.DISPUTE_LOST.word();
+    private static final String EXCEEDS_REFUNDABLE = BeginAnswer.Reason.EXCEEDS_REFUNDABLE.word();
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -148,6 +150,15 @@ public final class RefundPolicy {
         if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
             return new Review(ReviewReason.REQUEST_ALTERED, why);
         }
+        if (facts.openSends().isEmpty() && notSent.why().equals(DISPUTE_LOST)) {
+            return new Fail(DISPUTE_LOST);
+        }
+        // Which of the payment's refunds is the one that was already given back is for a person to say.
+        if (!hasSendInDoubt() && notSent.why().equals(EXCEEDS_REFUNDABLE)) {
+            return review(
+                    ReviewReason.EXCEEDS_REFUNDABLE,
+                    "not sent: money was given back in another way meanwhile, and too little of the payment is left");
+        }
         // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
         Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
         if (hasExpired(contract.timeLimits().unknownFor(), since.map(this::restartedByPause))) {
@@ -164,11 +175,16 @@ public final class RefundPolicy {
     }
 
     private ReviewReason reasonOfNotSent(NotSent notSent) {
-        if (!facts.openSends().isEmpty() && !facts.everySendWasDeclined()) {
+        if (hasSendInDoubt()) {
             // This call was not sent, but an earlier send may have been executed.
             return ReviewReason.OUTCOME_UNKNOWN;
         }
-        return notSent.why().equals(DISPUTED) ? ReviewReason.PAYMENT_DISPUTED : ReviewReason.PROVIDER_UNREACHABLE;
+        boolean disputed = notSent.why().equals(DISPUTED) || notSent.why().equals(DISPUTE_LOST);
+        return disputed ? ReviewReason.PAYMENT_DISPUTED : ReviewReason.PROVIDER_UNREACHABLE;
+    }
+
+    private boolean hasSendInDoubt() {
+        return !facts.openSends().isEmpty() && !facts.everySendWasDeclined();
     }
 
     private NextAction sameAction() {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextAction what the next claim will do; means nothing once closed
  * @param attempt the newest claim
- * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, and when it is
+ * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, on hold, and when it is
  *     closed and no evidence contradicts that
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known

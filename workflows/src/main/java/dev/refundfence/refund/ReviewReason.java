@@ -20,6 +20,8 @@ public enum ReviewReason {
     PROVIDER_UNREACHABLE,
     /** The payment is disputed, so no send may begin. */
     PAYMENT_DISPUTED,
+    /** Money was given back in another way while the refund waited, and too little is left for it. */
+    EXCEEDS_REFUNDABLE,
     /** The provider declined every send because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */

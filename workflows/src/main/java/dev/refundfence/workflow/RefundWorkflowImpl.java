@@ -10,6 +10,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
@@ -109,7 +110,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             return;
         }
         if (due == null) {
-            view.idle(refund, "a person's resolution, or new evidence");
+            boolean held = refund.state() == RefundState.READY;
+            view.idle(refund, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             Workflow.await(requests::isWoken);
         } else if (due.isPositive()) {
             // Round up: timers have milliseconds and the database microseconds, and the timer must not fire early.

@@ -125,10 +125,27 @@ enum PolicyRow {
             """),
     NOT_SENT_OPEN_TOO_LONG("NotSent", "`unknown-for` has passed and a send is open", "review outcome_unknown", """
             a send open, the outage outlasts the limit | send 0 unknown, look-up 100 not_sent, claim-look-up 200 | not_sent | usual | 7300 | review outcome_unknown
+            lost, but a send is open           | send 0 unknown, claim-send 400                          | lost     | usual | 7600 | review outcome_unknown
+            too little left, but a send is open | send 0 unknown, claim-send 400                         | exceeds  | usual | 7600 | review outcome_unknown
             disputed, but a send is open       | send 0 unknown, send 400 not_sent                       | disputed | usual | 7600 | review outcome_unknown
             """),
     NOT_SENT_ALTERED("NotSent", "the stored request does not match the order", "review request_altered", """
             at once | claim-send 0 | altered | usual | 1 | review request_altered
+            """),
+    NOT_SENT_DISPUTE_LOST(
+            "NotSent",
+            "a dispute was lost since the refund was accepted, and no send is open",
+            "fail dispute_lost",
+            """
+            at once | send 0 not_sent, claim-send 1 | lost | usual | 2 | fail dispute_lost
+            """),
+    NOT_SENT_EXCEEDS(
+            "NotSent",
+            "too little of the payment is left, and no send is open or all were declined",
+            "review exceeds_refundable",
+            """
+            at once           | claim-send 0                  | exceeds | usual | 1 | review exceeds_refundable
+            after a refusal   | send 0 declined, claim-send 1 | exceeds | usual | 2 | review exceeds_refundable
             """),
     NOT_SENT_DISPUTED(
             "NotSent",

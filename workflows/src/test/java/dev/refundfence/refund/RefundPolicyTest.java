@@ -98,6 +98,8 @@ class RefundPolicyTest {
             case "not_sent" -> new NotSent("connect_refused");
             case "altered" -> new NotSent("request_altered");
             case "disputed" -> new NotSent("disputed");
+            case "lost" -> new NotSent("dispute_lost");
+            case "exceeds" -> new NotSent("exceeds_refundable");
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));
             case "mismatch" -> new Mismatch("amount");

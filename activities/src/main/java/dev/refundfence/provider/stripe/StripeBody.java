@@ -120,7 +120,18 @@ final class StripeBody {
                 string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason"));
     }
 
-    private @Nullable Instant madeAt() {
+    /** The object's amount; null unless it is above zero and valid in a known currency. */
+    @Nullable
+    Money amount() {
+        JsonNode amount = json.path("amount");
+        return amount.isIntegralNumber() && amount.canConvertToLong() && amount.longValue() > 0
+                ? StripeAmounts.fromWire(amount.longValue(), string("currency"))
+                : null;
+    }
+
+    /** When the object or event was created, by Stripe's clock; null if missing. */
+    @Nullable
+    Instant madeAt() {
         JsonNode created = json.path("created");
         // Not every number is a valid time.
         boolean isTime = created.isIntegralNumber()

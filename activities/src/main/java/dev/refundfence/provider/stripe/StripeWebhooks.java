@@ -105,7 +105,7 @@ public final class StripeWebhooks implements WebhookReader {
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.ofEvent();
             if (type.startsWith("charge.dispute.")) {
-                return dispute(object).orElseGet(() -> unreadable(id, event, "unreadable_dispute"));
+                return dispute(event, object).orElseGet(() -> unreadable(id, event, "unreadable_dispute"));
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
             StripeEntry refund = object.entry();
@@ -126,7 +126,7 @@ public final class StripeWebhooks implements WebhookReader {
         }
 
         /** Empty if the dispute names no payment, as in a thin event. */
-        private static Optional<WebhookMessage> dispute(StripeBody dispute) {
+        private static Optional<WebhookMessage> dispute(StripeBody event, StripeBody dispute) {
             List<String> payments = Stream.of("payment_intent", "charge")
                     .map(dispute::idIn)
                     .filter(StripeEvents::isId)
@@ -139,8 +139,27 @@ public final class StripeWebhooks implements WebhookReader {
             return Optional.of(
                     status.startsWith("warning_")
                             ? new WebhookMessage.Ignored()
-                            : new WebhookMessage.Disputed(
-                                    new Dispute(dispute.string("id"), payments, status.equals("won"))));
+                            : new WebhookMessage.Disputed(new Dispute(
+                                    dispute.string("id"),
+                                    payments,
+                                    status(dispute),
+                                    dispute.amount(),
+                                    event.madeAt())));
+        }
+
+        // A prevented dispute was either blocked, or resolved by giving the cardholder the money. An unknown status
+        // counts as open, which stops refunds.
+        private static Dispute.Status status(StripeBody dispute) {
+            return switch (dispute.string("status")) {
+                case "won" -> Dispute.Status.WON;
+                case "lost" -> Dispute.Status.LOST;
+                case "prevented" ->
+                    dispute.string("payment_method_details", "card", "case_type")
+                                    .equals("block")
+                            ? Dispute.Status.WON
+                            : Dispute.Status.LOST;
+                default -> Dispute.Status.OPEN;
+            };
         }
 
         private static WebhookMessage unreadable(String id, StripeBody event, String why) {

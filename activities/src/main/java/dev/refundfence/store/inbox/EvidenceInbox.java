@@ -16,10 +16,13 @@ import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
+import java.util.ArrayList;
+import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -78,14 +81,24 @@ public final class EvidenceInbox {
         return store(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event());
     }
 
-    /** Stores a dispute and updates the dispute flag of its payments. Idempotent. Returns whether a payment changed. */
-    public boolean store(EvidenceSource source, Dispute dispute) {
-        boolean changed = false;
-        for (String payment : dispute.providerPaymentIds()) {
-            changed |=
-                    Disputes.store(transactions, new Payment.At(source.provider(), source.account(), payment), dispute);
+    /**
+     * The result of storing a report of a dispute.
+     *
+     * @param applied whether it is new and about a registered payment
+     * @param wake the ids of the refunds whose hold was set or lifted, so that their workflows should be woken
+     */
+    public record DisputeAnswer(boolean applied, List<Long> wake) {}
+
+    /** Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent. */
+    public DisputeAnswer store(EvidenceSource source, Dispute dispute) {
+        boolean applied = false;
+        List<Long> wake = new ArrayList<>();
+        for (String id : dispute.providerPaymentIds()) {
+            Payment.At payment = new Payment.At(source.provider(), source.account(), id);
+            applied |= Disputes.store(transactions, payment, dispute);
+            wake.addAll(new Holds(transactions).recheck(payment));
         }
-        return changed;
+        return new DisputeAnswer(applied, wake);
     }
 
     private InboxAnswer store(EvidenceSource source, String kind, String dedupKey, ProviderEvent event) {

@@ -66,10 +66,12 @@ public final class Claims {
             if (claimId.toString().equals(refund.row.getClaimId())) {
                 return TransactionResult.rollBack(claimed(refund));
             }
+            boolean holdChanged = Holds.update(refund);
             ClaimAnswer refusal = refusal(refund, claimId, rateLimit);
-            return refusal == null
-                    ? TransactionResult.commit(take(refund, claimId))
-                    : TransactionResult.rollBack(refusal);
+            if (refusal == null) {
+                return TransactionResult.commit(take(refund, claimId));
+            }
+            return holdChanged ? TransactionResult.commit(refusal) : TransactionResult.rollBack(refusal);
         });
     }
 
@@ -79,6 +81,9 @@ public final class Claims {
         RefundHistory history = refund.history();
         if (history.claims().stream().anyMatch(claim -> claim.claimId().equals(claimId.toString()))) {
             return new ClaimAnswer(Result.SPENT, status, null);
+        }
+        if (refund.row.getHold() != null) {
+            return new ClaimAnswer(Result.HELD, status, null);
         }
         if (status.dueIn() == null) {
             return new ClaimAnswer(status.state().isClosed() ? Result.CLOSED : Result.IN_REVIEW, status, null);

@@ -99,6 +99,8 @@ public final class EvidenceRule {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE.word());
+        // A hold stops only sends. The claim after the look-up sets it again.
+        row.setHold(null);
     }
 
     /** Whether the observation can affect the outcome of an open refund, or contradicts a closed one. */

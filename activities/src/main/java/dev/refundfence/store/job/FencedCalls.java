@@ -135,11 +135,12 @@ public final class FencedCalls {
         if (history.pause() != null) {
             return new Refused(Reason.PAUSED, history.pause());
         }
-        if (history.disputed()) {
-            return new Refused(Reason.DISPUTED);
-        }
         if (history.serverChanged()) {
             return new Refused(Reason.PAUSED, LostCommits.DATABASE_CHANGED);
+        }
+        Reason stopped = Holds.refusal(refund);
+        if (stopped != null) {
+            return new Refused(stopped);
         }
         // Checked here, because backoff, the gate and pauses can delay a call for any time after it was decided.
         return history.facts(refund.row).isKeyTooOld(contract, refund.now()) ? new Refused(Reason.KEY_TOO_OLD) : null;

@@ -73,6 +73,9 @@ public final class LostCommits {
     public static int lookUpBeforeSending(DSLContext sql, Condition these) {
         return sql.update(REFUND_JOBS)
                 .set(REFUND_JOBS.NEXT_ACTION, NextAction.RECONCILE.word())
+                // A held refund too: the end of its hold and its send may be among the lost commits.
+                .setNull(REFUND_JOBS.HOLD)
+                .set(REFUND_JOBS.NEXT_RUN_AT, DSL.coalesce(REFUND_JOBS.NEXT_RUN_AT, DatabaseClock.NOW))
                 .where(IS_TO_BE_SENT)
                 .and(these)
                 .execute();

@@ -85,6 +85,9 @@ public final class Transitions {
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
         row.setState(state.word());
+        if (state != RefundState.READY && row.getHold() != null) {
+            row.setHold(null);
+        }
         if (state == RefundState.MANUAL_REVIEW) {
             row.setNextRunAt(null);
         } else {

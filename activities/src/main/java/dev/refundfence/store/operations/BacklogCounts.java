@@ -69,7 +69,7 @@ public final class BacklogCounts {
          * The open refunds of one provider in one state.
          *
          * @param count how many; {@link BacklogCounts#MOST_JOBS} stands for that many or more
-         * @param oldest how long ago the first of them was accepted; zero if there is none
+         * @param oldest how long ago the first of them that is not held was accepted; zero if there is none
          */
         public record Jobs(String provider, RefundState state, long count, Duration oldest) {}
     }
@@ -105,12 +105,13 @@ public final class BacklogCounts {
                 .where(these)
                 .limit(MOST_JOBS)
                 .asTable("counted"));
-        // Ids are given in the order of acceptance. With ORDER BY and LIMIT instead, MySQL may read the whole table.
+        // Ids are given in the order of acceptance. Without the hint, MySQL may read the whole table for this order.
         Long oldest = sql.select(DSL.field(
                         "TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW))
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.ID.eq(
-                        DSL.select(DSL.min(REFUND_JOBS.ID)).from(REFUND_JOBS).where(these)))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
+                .where(these, REFUND_JOBS.HOLD.isNull())
+                .orderBy(REFUND_JOBS.ID)
+                .limit(1)
                 .fetchOne(Record1::value1);
         return new Jobs(provider, state, count, Duration.ofSeconds(oldest == null ? 0 : oldest));
     }

@@ -14,6 +14,7 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +69,12 @@ public final class OverdueRefunds {
     /** As {@link #overdue}, for closed refunds that evidence has contradicted for longer than {@code after} and that can be claimed. */
     public List<Overdue> contradicted(int limit, Duration after) {
         return mark(sql -> unreadIds(sql, limit, after));
+    }
+
+    /** Lifts at most {@code limit} holds whose cause is gone, and returns those refunds as {@link #overdue} does. */
+    public List<Overdue> noLongerHeld(int limit) {
+        List<Long> lifted = new Holds(transactions).liftLeftOver(limit);
+        return lifted.isEmpty() ? List.of() : mark(sql -> lifted);
     }
 
     /** Whether the refund has been due for that long at this moment. */

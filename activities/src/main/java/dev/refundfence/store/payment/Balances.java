@@ -37,6 +37,13 @@ public final class Balances {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
+    public static Condition is(Payment.At payment) {
+        return PAYMENTS.PROVIDER
+                .eq(payment.provider())
+                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.account()))
+                .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
+    }
+
     /**
      * Reads the payment without a lock, so decide only on its immutable columns. Null if this caller has no such
      * payment.

@@ -1,22 +1,32 @@
 package dev.refundfence.store.payment;
 
+import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PAYMENT_DISPUTES;
 
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Dispute.Status;
+import dev.refundfence.refund.Money;
+import dev.refundfence.schema.tables.records.DisputeReportsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import org.jooq.DSLContext;
+import org.jooq.Result;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps {@code payments.disputed} in line with providers' dispute webhooks, in whatever order they and the payment
- * arrive.
+ * Keeps a payment in line with its provider's reports of disputes, in whatever order they and the payment arrive. An open
+ * dispute sets {@code payments.disputed}; a lost one is booked as money that is gone.
  */
 public final class Disputes {
     private Disputes() {}
 
-    /** Returns whether a payment changed. */
+    /** Stores the report. Idempotent. Returns whether it is new and its payment is registered. */
     public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute));
@@ -25,48 +35,119 @@ public final class Disputes {
         }
     }
 
-    private static boolean insert(DSLContext sql, Payment.At payment, Dispute dispute) {
-        sql.insertInto(PAYMENT_DISPUTES)
-                .set(PAYMENT_DISPUTES.PROVIDER, payment.provider())
-                .set(PAYMENT_DISPUTES.PROVIDER_ACCOUNT, payment.account())
-                .set(PAYMENT_DISPUTES.PROVIDER_PAYMENT_ID, payment.providerPaymentId())
-                .set(PAYMENT_DISPUTES.DISPUTE_ID, dispute.id())
-                .set(PAYMENT_DISPUTES.WON, dispute.won())
-                .set(PAYMENT_DISPUTES.HEARD_AT, DatabaseClock.NOW)
+    private static boolean insert(DSLContext sql, Payment.At at, Dispute dispute) {
+        // Locked first, so that two reports about one payment take turns.
+        lock(sql, at);
+        Money amount = dispute.amount();
+        sql.insertInto(DISPUTE_REPORTS)
+                .set(DISPUTE_REPORTS.PROVIDER, at.provider())
+                .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
+                .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
+                .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
+                .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                .set(DISPUTE_REPORTS.AMOUNT_MINOR, amount == null ? null : amount.minor())
+                .set(DISPUTE_REPORTS.CURRENCY, amount == null ? null : amount.currency())
+                .set(DISPUTE_REPORTS.REPORTED_AT, dispute.reportedAt())
+                .set(DISPUTE_REPORTS.HEARD_AT, DatabaseClock.NOW)
                 .execute();
-        boolean open = isOpen(sql, payment);
-        // A late webhook of a dispute that was already won must not clear a flag that the caller has set since.
-        return (open || dispute.won()) && mark(sql, payment, open);
+        // Again, because a registration that began meanwhile may have missed this report.
+        PaymentsRecord payment = lock(sql, at);
+        if (payment != null) {
+            // The late opening of a dispute that is over must not clear a flag that the caller has set since.
+            apply(sql, payment, reports(sql, at), dispute.status() != Status.OPEN);
+        }
+        return payment != null;
     }
 
-    /** For a payment that this transaction has inserted. Returns whether it is disputed. */
-    static boolean markIfOpen(DSLContext sql, Payment.At payment) {
-        return isOpen(sql, payment) && mark(sql, payment, true);
+    /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
+    static boolean applyEarlier(DSLContext sql, Payment.At at) {
+        Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at);
+        if (!disputes.isEmpty()) {
+            apply(sql, sql.fetchSingle(PAYMENTS, Balances.is(at)), disputes, false);
+        }
+        return !disputes.isEmpty();
     }
 
-    private static boolean isOpen(DSLContext sql, Payment.At payment) {
-        var disputes = sql.selectFrom(PAYMENT_DISPUTES)
-                .where(PAYMENT_DISPUTES.PROVIDER.eq(payment.provider()))
-                .and(PAYMENT_DISPUTES.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(PAYMENT_DISPUTES.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
-        // The lock waits for a dispute that is being stored. MariaDB does not support jOOQ's FOR SHARE.
-        return sql
-                .resultQuery("{0} LOCK IN SHARE MODE", disputes)
-                .coerce(PAYMENT_DISPUTES)
-                .fetchGroups(PAYMENT_DISPUTES.DISPUTE_ID, PAYMENT_DISPUTES.WON)
-                .values()
-                .stream()
-                .anyMatch(won -> !won.contains(true));
+    private static void apply(
+            DSLContext sql,
+            PaymentsRecord payment,
+            Collection<Result<DisputeReportsRecord>> reports,
+            boolean mayClear) {
+        List<DisputeReportsRecord> disputes =
+                reports.stream().map(Disputes::deciding).toList();
+        boolean open = disputes.stream().anyMatch(dispute -> is(dispute, Status.OPEN));
+        Instant lostAt = disputes.stream()
+                .filter(dispute -> is(dispute, Status.LOST))
+                .map(DisputeReportsRecord::getHeardAt)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        sql.update(PAYMENTS)
+                .set(PAYMENTS.DISPUTED, open || (payment.getDisputed() && !mayClear))
+                .set(PAYMENTS.DISPUTE_LOST_AT, lostAt)
+                .where(Balances.is(payment.getScope(), payment.getPaymentId()))
+                .execute();
+        for (List<DisputeReportsRecord> dispute : reports) {
+            DisputeReportsRecord lost = find(dispute, Status.LOST);
+            if (lost != null) {
+                book(
+                        sql,
+                        payment,
+                        lost,
+                        is(deciding(dispute), Status.LOST) ? OutsideMoney.State.BOOKED : OutsideMoney.State.REVERSED);
+            }
+        }
     }
 
-    private static boolean mark(DSLContext sql, Payment.At payment, boolean disputed) {
-        return sql.update(PAYMENTS)
-                        .set(PAYMENTS.DISPUTED, disputed)
-                        .where(PAYMENTS.PROVIDER.eq(payment.provider()))
-                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()))
-                        .and(PAYMENTS.DISPUTED.ne(disputed))
-                        .execute()
-                == 1;
+    private static void book(
+            DSLContext sql, PaymentsRecord payment, DisputeReportsRecord lost, OutsideMoney.State state) {
+        // A bank may take more than was captured, after a change of the exchange rate. The limit keeps sums in range.
+        Money amount = lost.getAmountMinor() == null
+                ? null
+                : new Money(Math.min(lost.getAmountMinor(), Money.MAX_MINOR), lost.getCurrency());
+        OutsideMoney.put(
+                sql,
+                payment.getScope(),
+                payment.getPaymentId(),
+                new OutsideMoney.Entry(OutsideMoney.Kind.DISPUTE, lost.getDisputeId(), state, amount, "event", null));
+    }
+
+    /** The reports of each of the payment's disputes. */
+    private static Collection<Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
+        var reports = sql.selectFrom(DISPUTE_REPORTS)
+                .where(DISPUTE_REPORTS.PROVIDER.eq(payment.provider()))
+                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
+                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
+        // The lock waits for a report that is being stored. MariaDB does not support jOOQ's FOR SHARE.
+        return sql.resultQuery("{0} LOCK IN SHARE MODE", reports)
+                .coerce(DISPUTE_REPORTS)
+                .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID)
+                .values();
+    }
+
+    // A bank may reverse its decision (Stripe's "late win"). Unless the win is known to be newer, the money counts as
+    // gone.
+    private static DisputeReportsRecord deciding(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord won = find(reports, Status.WON);
+        DisputeReportsRecord lost = find(reports, Status.LOST);
+        if (lost == null) {
+            return won == null ? reports.getFirst() : won;
+        }
+        return won != null && isNewer(won.getReportedAt(), lost.getReportedAt()) ? won : lost;
+    }
+
+    private static boolean isNewer(@Nullable Instant time, @Nullable Instant than) {
+        return time != null && than != null && time.isAfter(than);
+    }
+
+    private static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
+        return reports.stream().filter(report -> is(report, status)).findAny().orElse(null);
+    }
+
+    private static boolean is(DisputeReportsRecord report, Status status) {
+        return report.getStatus().equals(status.word());
+    }
+
+    private static @Nullable PaymentsRecord lock(DSLContext sql, Payment.At payment) {
+        return sql.selectFrom(PAYMENTS).where(Balances.is(payment)).forUpdate().fetchOne();
     }
 }

@@ -132,8 +132,8 @@ public final class Payments {
     }
 
     /**
-     * Sets or clears the dispute flag. A disputed payment accepts no new refund, and none of its refunds is sent.
-     * Returns the updated payment; empty if this caller has no such payment.
+     * Sets or clears the dispute flag. A disputed payment accepts no new refund, and none of its refunds is sent. A
+     * dispute that the provider reported as lost stays booked. Returns the updated payment; empty if this caller has no such payment.
      */
     public Optional<StoredPayment> dispute(Scope scope, String paymentId, boolean disputed) {
         return transactions.write(sql -> {
@@ -159,6 +159,8 @@ public final class Payments {
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
         return new RegisterAnswer.Registered(
-                new StoredPayment(payment, 0, 0, 0, 0, Disputes.markIfOpen(sql, payment.at())));
+                Disputes.applyEarlier(sql, payment.at())
+                        ? StoredPayment.of(sql.fetchSingle(PAYMENTS, Balances.is(payment.at())))
+                        : new StoredPayment(payment, 0, 0, 0, 0, false));
     }
 }

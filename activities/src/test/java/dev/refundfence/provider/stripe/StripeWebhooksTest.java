@@ -12,6 +12,7 @@ import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.stripe.StripeWebhooks.StripeEvents;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -143,14 +144,44 @@ class StripeWebhooksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"needs_response,false", "lost,false", "a_new_status,false", "won,true", "warning_needs_response,"})
-    void a_dispute_names_both_ids_of_its_payment_and_an_inquiry_is_ignored(String status, Boolean won) {
-        String dispute =
-                "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"payment_intent\":\"pi_1\",\"status\":\"" + status + "\"}";
-        assertThat(StripeEvents.read(body("charge.dispute.updated", dispute)))
+    @CsvSource({
+        "needs_response,,OPEN",
+        "under_review,,OPEN",
+        "a_new_status,,OPEN",
+        "lost,,LOST",
+        "won,,WON",
+        "prevented,block,WON",
+        "prevented,resolution,LOST",
+        "warning_needs_response,,",
+        "warning_under_review,,",
+        "warning_closed,,"
+    })
+    void a_dispute_names_both_ids_of_its_payment_and_an_inquiry_is_ignored(
+            String word, String kind, Dispute.Status status) {
+        String event = """
+                {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
+                "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
+                """.formatted(word, kind);
+        assertThat(StripeEvents.read(event))
                 .isEqualTo(
-                        won == null
+                        status == null
                                 ? new WebhookMessage.Ignored()
-                                : new WebhookMessage.Disputed(new Dispute("dp_1", List.of("pi_1", "ch_1"), won)));
+                                : new WebhookMessage.Disputed(new Dispute(
+                                        "dp_1",
+                                        List.of("pi_1", "ch_1"),
+                                        status,
+                                        new Money(500, "ISK"),
+                                        Instant.ofEpochSecond(1796040000))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-5", "1.5", "\"7\"", "99999999999999999999"})
+    void a_dispute_with_an_unusable_amount_has_none(String amount) {
+        String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
+                + amount + "}";
+        assertThat(StripeEvents.read(body("charge.dispute.closed", dispute)))
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Disputed.class,
+                        read -> assertThat(read.dispute().amount()).isNull());
     }
 }

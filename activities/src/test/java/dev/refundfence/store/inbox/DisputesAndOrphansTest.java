@@ -67,7 +67,9 @@ class DisputesAndOrphansTest {
                             new Dispute(
                                     step.substring(step.length() - 1),
                                     List.of("another-id", id),
-                                    step.startsWith("won")));
+                                    step.startsWith("won") ? Dispute.Status.WON : Dispute.Status.OPEN,
+                                    null,
+                                    null));
             }
         }
         assertThat(store.payments.find(StoreFixture.SHOP, id).orElseThrow().disputed())

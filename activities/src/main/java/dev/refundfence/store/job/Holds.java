@@ -1,0 +1,116 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.Hold;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Payment;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what stops a refund's send, and holds a refund whose cause will pass. Begin-call enforces the rule; a hold only
+ * spares the claims that would be refused. A held refund is {@code ready} without a due time. Thread-safe.
+ */
+public final class Holds {
+    private final Transactions transactions;
+
+    public Holds(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Why no send of this refund may begin; null if one may. */
+    static @Nullable Reason refusal(LockedRefund refund) {
+        RefundHistory history = refund.history();
+        Instant lostAt = history.disputeLostAt();
+        // Even if the rest of the payment would cover it: a customer who waits for a refund often disputes that very
+        // amount.
+        if (lostAt != null && !lostAt.isBefore(refund.row.getCreatedAt())) {
+            return Reason.DISPUTE_LOST;
+        }
+        if (history.disputed()) {
+            return Reason.DISPUTED;
+        }
+        return history.exceeded() ? Reason.EXCEEDS_REFUNDABLE : null;
+    }
+
+    /** Sets or lifts the hold of a ready refund, as its payment stands now. Returns whether the row changed. */
+    static boolean update(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (refund.state() != RefundState.READY) {
+            return false;
+        }
+        Hold hold = hold(refund);
+        if (Objects.equals(hold == null ? null : hold.word(), row.getHold())) {
+            return false;
+        }
+        if (hold == null) {
+            row.setHold(null);
+            row.setPendingReason(null);
+            row.setNextRunAt(refund.now().plus(DatabaseClock.between(refund.now(), row.getNotBefore())));
+        } else {
+            set(row, hold);
+        }
+        refund.update();
+        return true;
+    }
+
+    private static void set(RefundJobsRecord row, Hold hold) {
+        row.setHold(hold.word());
+        row.setPendingReason(hold.text());
+        row.setNextRunAt(null);
+    }
+
+    // A refund with an open send is never held: its time limits must keep running, so that a person hears of it.
+    private static @Nullable Hold hold(LockedRefund refund) {
+        if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
+            return null;
+        }
+        Hold hold = refusal(refund) == Reason.DISPUTED ? Hold.DISPUTED : null;
+        return hold == null || refund.history().facts(refund.row).openSends().isEmpty() ? hold : null;
+    }
+
+    /**
+     * Sets or lifts the holds of a payment's refunds after its dispute has changed. Idempotent. Returns the ids of the
+     * refunds that changed, whose workflows should be woken.
+     */
+    public List<Long> recheck(Scope scope, String paymentId) {
+        return recheck(Balances.is(scope.value(), paymentId), Integer.MAX_VALUE);
+    }
+
+    /** As {@link #recheck(Scope, String)}, by the provider's id of the payment. */
+    public List<Long> recheck(Payment.At payment) {
+        return recheck(Balances.is(payment), Integer.MAX_VALUE);
+    }
+
+    /** Lifts at most {@code limit} holds that outlived their dispute, because a process died between the two commits. */
+    public List<Long> liftLeftOver(int limit) {
+        Condition over = PAYMENTS.DISPUTED.isFalse().or(PAYMENTS.DISPUTE_LOST_AT.ge(REFUND_JOBS.CREATED_AT));
+        return recheck(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(over), limit);
+    }
+
+    // Each refund has a transaction of its own, because a refund is locked before its payment and never after.
+    private List<Long> recheck(Condition which, int limit) {
+        List<Long> ready = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .join(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .where(which, REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .limit(limit)
+                .fetch(REFUND_JOBS.ID));
+        return ready.stream()
+                .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
+                .toList();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.refund.Dispute.Status.LOST;
+import static dev.refundfence.refund.Dispute.Status.OPEN;
+import static dev.refundfence.refund.Dispute.Status.WON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Decision;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Hold;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import java.time.Duration;
+import java.util.List;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+public class HoldsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final OverdueRefunds sweep = new OverdueRefunds(store.transactions, StoreFixture::account);
+    private final String payment = store.payment();
+    private final long job = store.accepted(payment);
+
+    @Test
+    void waiting_refund_is_held_while_the_dispute_is_open_and_sent_when_it_is_won() {
+        assertThat(report(OPEN)).containsExactly(job);
+
+        assertThat(store.rows.job(job).getPendingReason()).isEqualTo(Hold.DISPUTED.text());
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.rows.attempts(job)).isEmpty();
+
+        assertThat(report(WON)).containsExactly(job);
+
+        assertThat(store.rows.job(job).getPendingReason()).isNull();
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void held_refund_is_neither_overdue_nor_old() {
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 9 DAY, next_run_at = created_at");
+        report(OPEN);
+
+        assertThat(sweep.overdue(10, Duration.ZERO)).isEmpty();
+        assertThat(sweep.noLongerHeld(10)).isEmpty();
+        assertThat(new BacklogCounts(store.transactions).read().jobs())
+                .allSatisfy(jobs -> assertThat(jobs.oldest()).isZero());
+    }
+
+    @Test
+    void claim_sets_a_hold_that_nobody_has_set_and_the_sweep_lifts_one_that_nobody_has_lifted() {
+        store.payments.dispute(StoreFixture.SHOP, payment, true);
+        assertThat(store.claim(job).refund().dueIn()).isNull();
+        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+
+        store.payments.dispute(StoreFixture.SHOP, payment, false);
+
+        assertThat(sweep.noLongerHeld(10)).hasSize(1);
+        assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
+    }
+
+    @Test
+    void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_not_a_later_one() {
+        report(OPEN);
+        assertThat(report(LOST)).containsExactly(job);
+
+        Fence fence = store.claimed(job);
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.DISPUTE_LOST));
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
+                .isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void refund_with_an_open_send_is_not_held_and_not_failed() {
+        Fence first = store.claimed(job);
+        store.begin(first, NextAction.SEND);
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Why.because("resend")));
+
+        assertThat(report(OPEN)).isEmpty();
+        report(LOST);
+
+        Fence resend = store.claimed(job);
+        assertThat(store.begin(resend, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.DISPUTE_LOST));
+        assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void refund_that_no_longer_fits_goes_to_review_unsent() {
+        Fence other = store.claimed(store.accepted(payment));
+        store.resolutions.applyAlone(new Proposal(
+                store.toReview(other),
+                Resolution.CONFIRM_SUCCEEDED,
+                new Proposal.Grounds("statement", "more moved"),
+                new Proposal.Moved("pr-more", 9_000L),
+                "ann"));
+
+        Fence fence = store.claimed(job);
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.EXCEEDS_REFUNDABLE));
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("exceeds_refundable");
+    }
+
+    @Test
+    void held_refund_can_be_cancelled() {
+        report(OPEN);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.rows.job(job).getHold()).isNull();
+    }
+
+    @Test
+    void held_refund_is_looked_up_after_lost_commits_and_then_held_again() {
+        report(OPEN);
+        store.transactions.write(sql -> LostCommits.lookUpBeforeSending(sql, DSL.noCondition()));
+
+        store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
+
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+    }
+
+    @Test
+    void evidence_has_a_held_refund_looked_up() {
+        report(OPEN);
+
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), false);
+
+        assertThat(store.claim(job).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    private List<Long> report(Dispute.Status status) {
+        return new EvidenceInbox(store.transactions)
+                .store(
+                        new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
+                        new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null))
+                .wake();
+    }
+}

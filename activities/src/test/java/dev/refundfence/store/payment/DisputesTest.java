@@ -1,0 +1,101 @@
+package dev.refundfence.store.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
+@Tag("service")
+public class DisputesTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @ParameterizedTest
+    @CsvSource({
+        "open:a:30:1 lost:a:30:2 lost:a:30:2,            70 free",
+        "open:a:30:1 won:a:30:2,                         100 free",
+        "open:a:30:1 open:b:20:1 lost:a:30:2,            70 disputed",
+        "open:a:30:1 lost:b:20:2 lost:a:25:2 won:c:9:2,  55 free",
+        "lost:a:30:2 won:a:30:3,                         100 free",
+        "won:a:30:2 lost:a:30:3,                         70 free",
+        "won:a:30:2 lost:a:30:2,                         70 free",
+        "lost:a:-:2,                                     0 free",
+        "lost:a:9223372036854775807:2 lost:b:120:2,      0 free"
+    })
+    void reports_and_the_registration_come_to_the_same_in_any_order(String reports, String expected) {
+        Random random = new Random(reports.hashCode());
+        for (int round = 0; round < 6; round++) {
+            List<String> steps = new ArrayList<>(List.of(("register " + reports).split(" ", -1)));
+            Collections.shuffle(steps, random);
+            String id = UUID.randomUUID().toString();
+
+            steps.forEach(step -> take(id, step));
+
+            assertThat(balance(id)).as("%s", steps).isEqualTo(expected);
+        }
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+    }
+
+    @Test
+    void report_that_meets_the_registration_is_not_missed() {
+        for (int round = 0; round < 10; round++) {
+            String id = UUID.randomUUID().toString();
+            List<String> steps = List.of("register", "lost:a:30:2", "open:b:20:1");
+
+            Together.run(steps.stream()
+                    .map(step -> Together.call(() -> take(id, step)))
+                    .toList());
+
+            assertThat(balance(id)).isEqualTo("70 disputed");
+        }
+    }
+
+    @Test
+    void caller_cannot_undo_a_lost_dispute() {
+        take("pay", "register");
+        take("pay", "lost:a:30:2");
+
+        store.payments.dispute(StoreFixture.SHOP, "pay", false);
+
+        assertThat(balance("pay")).isEqualTo("70 free");
+    }
+
+    private String balance(String id) {
+        StoredPayment payment = store.payments.find(StoreFixture.SHOP, id).orElseThrow();
+        return payment.refundableMinor() + (payment.disputed() ? " disputed" : " free");
+    }
+
+    private Object take(String id, String step) {
+        Payment.At at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
+        if (step.equals("register")) {
+            return store.payments.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
+        }
+        String[] parts = step.split(":", -1);
+        return Disputes.store(
+                store.transactions,
+                at,
+                new Dispute(
+                        parts[1],
+                        List.of(id),
+                        Dispute.Status.valueOf(parts[0].toUpperCase(Locale.ROOT)),
+                        parts[2].equals("-") ? null : new Money(Long.parseLong(parts[2]), "EUR"),
+                        Instant.ofEpochSecond(1_796_040_000 + Long.parseLong(parts[3]))));
+    }
+}

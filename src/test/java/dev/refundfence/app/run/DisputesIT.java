@@ -1,0 +1,94 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.Stack;
+import dev.refundfence.store.payment.Payment;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Stripe's signed events open and close disputes of payments of 100.00 EUR. The stand-in would refund a disputed one. */
+@Tag("service")
+@Tag("shared-stack")
+class DisputesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final String SCOPE = "disputes";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+
+    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+
+    @Test
+    void nothing_is_refunded_on_top_of_a_chargeback_whatever_the_shop_says_afterwards() {
+        takes("fraud");
+        long orphans = SHOP.observationsOfNoRefund();
+
+        tell("created", "fraud", "needs_response", 10_000);
+        assertThat(refund("fraud-1", "fraud").text("code")).isEqualTo("payment_disputed");
+
+        tell("closed", "fraud", "lost", 10_000);
+        caller.post("/v1/payments/fraud/dispute", null, "{\"disputed\":false}");
+        assertThat(refund("fraud-2", "fraud").text("code")).isEqualTo("exceeds_refundable");
+
+        assertThat(caller.get("/v1/payments/fraud").text("outside_minor")).isEqualTo("10000");
+        assertThat(STRIPE.moved("pi_fraud")).isEmpty();
+        assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
+    }
+
+    @Test
+    void refunds_that_wait_are_held_and_end_as_their_disputes_do() throws TimeoutException {
+        SHOP.allowSendsTo("stripe", false);
+        try {
+            for (String name : new String[] {"dispute_won", "dispute_lost"}) {
+                takes(name);
+                refund(name, name);
+                tell("created", name, "needs_response", 3_000);
+                assertThat(caller.get("/v1/refunds/" + name).text("pending_reason"))
+                        .startsWith("held: the payment is disputed");
+            }
+        } finally {
+            SHOP.allowSendsTo("stripe", true);
+        }
+
+        tell("closed", "dispute_lost", "lost", 3_000);
+        assertThat(SHOP.refunds()
+                        .await(SCOPE, "dispute_lost", Duration.ofMinutes(1))
+                        .code())
+                .isEqualTo("dispute_lost");
+        assertThat(SHOP.attempts("dispute_won")).isEmpty();
+        tell("closed", "dispute_won", "won", 3_000);
+        SHOP.awaitState("dispute_won", "succeeded");
+
+        assertThat(STRIPE.moved("pi_dispute_won")).containsExactly(3_000L);
+        assertThat(STRIPE.moved("pi_dispute_lost")).isEmpty();
+        assertThat(caller.get("/v1/payments/dispute_lost").text("refundable_minor"))
+                .isEqualTo("7000");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    private OrdersCaller.Response refund(String key, String payment) {
+        return caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, 3_000, "EUR"));
+    }
+
+    private static void takes(String payment) {
+        STRIPE.capture("pi_" + payment, 10_000, "eur");
+        SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
+    }
+
+    private static void tell(String change, String payment, String status, long amount) {
+        String event = """
+                {"id":"evt_%1$s_%2$s","object":"event","created":1796040000,"type":"charge.dispute.%1$s","data":{"object":{"id":"dp_%2$s",
+                "object":"dispute","amount":%4$d,"charge":"ch_%2$s","currency":"eur","payment_intent":"pi_%2$s","status":"%3$s"}}}
+                """.formatted(change, payment, status, amount);
+        assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
+    }
+}
