@@ -7,6 +7,7 @@ import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
@@ -29,8 +30,8 @@ import org.springframework.context.annotation.Configuration;
 class ActivityConfiguration {
 
     @Bean
-    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls controls) {
-        return new ProviderCall(calls, providers, controls, System::nanoTime);
+    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls controls, EvidenceInbox inbox) {
+        return new ProviderCall(calls, providers, controls, inbox, System::nanoTime);
     }
 
     @Bean

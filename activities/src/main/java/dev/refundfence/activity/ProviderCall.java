@@ -11,15 +11,18 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.operations.ProviderControls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -39,14 +42,21 @@ public final class ProviderCall {
     private final FencedCalls calls;
     private final Providers providers;
     private final ProviderControls controls;
+    private final EvidenceInbox inbox;
     private final LongSupplier nanoClock;
     private final Map<Fence, Runnable> unstored = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
-    public ProviderCall(FencedCalls calls, Providers providers, ProviderControls controls, LongSupplier nanoClock) {
+    public ProviderCall(
+            FencedCalls calls,
+            Providers providers,
+            ProviderControls controls,
+            EvidenceInbox inbox,
+            LongSupplier nanoClock) {
         this.calls = calls;
         this.providers = providers;
         this.controls = controls;
+        this.inbox = inbox;
         this.nanoClock = nanoClock;
     }
 
@@ -63,7 +73,10 @@ public final class ProviderCall {
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
                 unstored.put(
                         fence,
-                        () -> store(order, new CallResult(order.key(), fence, kind, result.outcome(), result.reply())));
+                        () -> store(
+                                order,
+                                new CallResult(order.key(), fence, kind, result.outcome(), result.reply()),
+                                result.reports()));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> keepTrying(fence));
                 }
@@ -122,8 +135,10 @@ public final class ProviderCall {
                 .orElseGet(() -> new ProviderResult(new Unknown("nothing_to_look_up_by"), null));
     }
 
-    private void store(CallOrder order, CallResult result) {
+    private void store(CallOrder order, CallResult result, List<ProviderEvent> listed) {
         String provider = order.provider();
+        // Before the result, because a not-found allows a resend, which must not go out on top of what was listed.
+        inbox.storeListed(provider, providers.get(provider).account(), listed);
         if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, result);
         }

@@ -5,6 +5,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -45,6 +46,7 @@ public final class Listing {
      * @param madeAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
      * @param outcome what it means if it is ours
      * @param evidence what to store if it is ours; null to store the page's reply
+     * @param report what to store if it is not ours; null to ignore it
      */
     public record ListedRefund(
             String id,
@@ -52,7 +54,8 @@ public final class Listing {
             Money amount,
             @Nullable Instant madeAt,
             ProviderOutcome outcome,
-            @Nullable Reply evidence) {}
+            @Nullable Reply evidence,
+            @Nullable ProviderEvent report) {}
 
     /**
      * One page of the list.
@@ -71,7 +74,8 @@ public final class Listing {
     }
 
     /**
-     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached.
+     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The other refunds on those pages
+     * are the result's {@code reports}.
      *
      * @param fetch requests the page after a cursor, or the first page
      * @param parse parses the body of a reply with status 200
@@ -84,6 +88,22 @@ public final class Listing {
             Function<String, Page> parse,
             Function<HttpResult, ProviderResult> onError) {
         List<ListedRefund> seen = new ArrayList<>();
+        ProviderResult result = read(order, maxRequests, fetch, parse, onError, seen);
+        List<ProviderEvent> others = seen.stream()
+                .filter(refund -> !isOurs(order, refund))
+                .map(ListedRefund::report)
+                .filter(Objects::nonNull)
+                .toList();
+        return new ProviderResult(result.outcome(), result.reply(), others);
+    }
+
+    private static ProviderResult read(
+            CallOrder order,
+            int maxRequests,
+            Function<Optional<String>, HttpResult> fetch,
+            Function<String, Page> parse,
+            Function<HttpResult, ProviderResult> onError,
+            List<ListedRefund> seen) {
         Optional<String> cursor = Optional.empty();
         Reply reply = null;
         for (int request = 0; request < maxRequests; request++) {

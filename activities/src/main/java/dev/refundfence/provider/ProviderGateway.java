@@ -4,7 +4,10 @@ import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +53,40 @@ public interface ProviderGateway {
     ProviderResult lookUp(CallOrder order, Way way);
 
     /**
+     * Looks up any refund of the account by the provider's id, with one request. If it is found, it is the one element of the
+     * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so.
+     *
+     * @param providerRefundId untrusted text
+     */
+    default ProviderResult find(String providerRefundId) {
+        return new ProviderResult(new ProviderOutcome.Unknown("nothing_to_look_up_by"), null);
+    }
+
+    /**
      * The result of a send or a look-up.
      *
      * @param outcome the adapter's interpretation
      * @param reply the parts of the reply to store as evidence; null if there was no reply
+     * @param reports the refunds that a look-up has shown besides ours
      */
-    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {}
+    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
+
+        /** Takes a copy. */
+        public ProviderResult {
+            reports = List.copyOf(reports);
+        }
+
+        /** Without other refunds. */
+        public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {
+            this(outcome, reply, List.of());
+        }
+
+        /** The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is null if it is unreadable. */
+        public static ProviderResult found(String providerRefundId, @Nullable ProviderEvent shown) {
+            ReportedRefund refund = shown == null ? null : shown.refund();
+            return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
+                    ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))
+                    : new ProviderResult(new ProviderOutcome.Unknown("unreadable_answer"), null);
+        }
+    }
 }

@@ -9,6 +9,7 @@ import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
@@ -38,7 +39,12 @@ final class Worker {
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofSeconds(30)), StoreFixture::account);
         RateLimitedClaims rateLimited = new RateLimitedClaims(transactions, claims, Map.of(StoreFixture.LEDGER, 50.0));
-        call = new ProviderCall(calls, provider.alone(), new ProviderControls(transactions), nanos::get);
+        call = new ProviderCall(
+                calls,
+                provider.alone(),
+                new ProviderControls(transactions),
+                new EvidenceInbox(transactions),
+                nanos::get);
         OrderSteps orders = new OrderSteps(
                 new OrderVerifier(Map.of(), true),
                 new RefundIntake(transactions, StoreFixture::contract),

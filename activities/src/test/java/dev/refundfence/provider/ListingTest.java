@@ -66,7 +66,8 @@ class ListingTest {
 
     @Test
     void a_failed_refund_without_a_reference_is_no_candidate() {
-        ListedRefund failed = new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null);
+        ListedRefund failed =
+                new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null, null);
         assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
     }
 
@@ -92,11 +93,11 @@ class ListingTest {
     }
 
     private static ListedRefund named(String id, String reference) {
-        return new ListedRefund(id, reference, AMOUNT, null, new Succeeded(id), null);
+        return new ListedRefund(id, reference, AMOUNT, null, new Succeeded(id), null, null);
     }
 
     private static ListedRefund madeAt(@Nullable Instant madeAt, String id, long minor) {
-        return new ListedRefund(id, null, new Money(minor, "EUR"), madeAt, new Succeeded(id), null);
+        return new ListedRefund(id, null, new Money(minor, "EUR"), madeAt, new Succeeded(id), null, null);
     }
 
     private static ListedRefund nameless(String id, long minor) {

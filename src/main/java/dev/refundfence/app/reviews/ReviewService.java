@@ -114,7 +114,7 @@ final class ReviewService {
             case Ambiguous taken ->
                 throw new ProblemException(
                         OperatorProblem.PROVIDER_REFUND_ID_TAKEN,
-                        "the provider's refund of that id belongs to another refund");
+                        "the provider's refund of that id belongs to another refund or payment");
             case ResolutionAnswer.OtherMoneyMoved(Money moved) ->
                 throw new ProblemException(
                         OperatorProblem.MOVED_MINOR_INVALID,

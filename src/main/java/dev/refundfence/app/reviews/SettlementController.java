@@ -65,6 +65,7 @@ class SettlementController {
         for (var line : body.read()) {
             switch (inbox.store(source, body.hash(), line)) {
                 case InboxAnswer.Matched m -> stored++;
+                case InboxAnswer.Outside o -> stored++;
                 case InboxAnswer.SeenBefore s -> seenBefore++;
                 case InboxAnswer.Unmatched u -> unmatched++;
             }

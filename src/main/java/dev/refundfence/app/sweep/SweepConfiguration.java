@@ -1,6 +1,12 @@
 package dev.refundfence.app.sweep;
 
+import dev.refundfence.activity.OutsideCalls;
 import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.OutsideLookUps;
+import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.OverdueRefunds;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
@@ -25,6 +31,18 @@ class SweepConfiguration {
     @Bean
     ReviewSweep reviewSweep(OverdueRefunds overdueRefunds, WorkflowClient client) {
         return new ReviewSweep(overdueRefunds, client);
+    }
+
+    @Bean
+    OutsideSweep outsideSweep(
+            Transactions transactions,
+            Providers providers,
+            RateLimitedClaims rateLimit,
+            WorkflowWaker waker,
+            RefundsProperties properties) {
+        OutsideLookUps lookUps = new OutsideLookUps(transactions, properties.lease());
+        return new OutsideSweep(
+                new OutsideCalls(lookUps, providers, rateLimit::takeCall, waker::wake), providers.names());
     }
 
     @Bean

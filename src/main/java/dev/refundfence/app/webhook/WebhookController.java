@@ -82,6 +82,8 @@ class WebhookController {
                         "{} reported a refund that matches none of ours: observation {}",
                         provider,
                         stored.observationId());
+            case InboxAnswer.Outside stored ->
+                LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
             case InboxAnswer.Matched stored -> {
                 LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
                 if (stored.wake()) {

@@ -44,6 +44,7 @@ class ArchitectureTest {
             "evidence.OutcomeColumns",
             "payment.Balances",
             "payment.Disputes",
+            "payment.ReportedRefunds",
             "outbox.RefundEvent",
             "job.EvidenceRule",
             "job.Jobs",

@@ -5,6 +5,7 @@ import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,7 +68,12 @@ public record SettlementLine(
                 String.valueOf(line),
                 new ProviderEvent.About(providerKey, providerRefundId),
                 this::meaning,
-                new Reply(status.word(), amount, "{}"));
+                new Reply(status.word(), amount, "{}"),
+                new ReportedRefund(
+                        providerRefundId,
+                        List.of(),
+                        amount,
+                        status == Status.SUCCEEDED ? ReportedRefund.Status.SUCCEEDED : ReportedRefund.Status.FAILED));
     }
 
     private ProviderOutcome meaning(CallOrder order) {

@@ -9,6 +9,7 @@ import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderKey;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.signature.Signable;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -24,6 +25,9 @@ public final class LedgerGateway implements ProviderGateway {
 
     /** The ledger's contract with the default time-outs. */
     public static final ProviderContract CONTRACT = LedgerContract.USUAL;
+
+    // An entry's id becomes a path segment, so "." and ".." are excluded.
+    private static final Pattern TX_ID = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._:@-]{1,128}");
 
     private static final byte[] NO_BODY = {};
     private static final int LARGEST_PAGE = 500;
@@ -110,6 +114,17 @@ public final class LedgerGateway implements ProviderGateway {
         };
     }
 
+    @Override
+    public ProviderResult find(String providerRefundId) {
+        return isTxId(providerRefundId)
+                ? LedgerReplies.toFind(providerRefundId, get(settings.at("transactions/" + providerRefundId)))
+                : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
+    }
+
+    static boolean isTxId(String text) {
+        return TX_ID.matcher(text).matches();
+    }
+
     private HttpResult get(URI what) {
         return http.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
     }
@@ -131,9 +146,7 @@ public final class LedgerGateway implements ProviderGateway {
      */
     public record LedgerPayment(String accountId, String debitTx) {
 
-        // The debit's id becomes a path segment, so "." and ".." are excluded.
-        private static final Pattern FORM =
-                Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(?!\\.\\.?$)([A-Za-z0-9._:@-]{1,128})");
+        private static final Pattern FORM = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");
 
         /** Parses a {@code provider_payment_id}. Throws {@link IllegalArgumentException} for another format. */
         public static LedgerPayment of(String text) {

@@ -13,6 +13,7 @@ import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -22,12 +23,14 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReportedRefund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the ledger's replies to outcomes.
@@ -82,6 +85,57 @@ final class LedgerReplies {
         return new LedgerReplies(order, NextAction.RECONCILE).ofEntry(event);
     }
 
+    /** The entry in {@code body} as an event with that id; null if it is no readable entry. */
+    static @Nullable ProviderEvent report(String id, LedgerBody body) {
+        LedgerEntry entry = body.entry();
+        return entry == null
+                ? null
+                : new ProviderEvent(
+                        id,
+                        new ProviderEvent.About(entry.txId(), null),
+                        order -> toEvent(order, body),
+                        body.webhookReply(),
+                        reported(entry));
+    }
+
+    private static @Nullable ReportedRefund reported(LedgerEntry entry) {
+        if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
+            return null;
+        }
+        ReportedRefund.Status status = switch (entry.status()) {
+            case "OK" -> entry.refundedMinor() == 0 ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
+            case "PENDING" -> ReportedRefund.Status.PENDING;
+            case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
+            default ->
+                REFUSED_ENTRIES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
+        };
+        long minor = status == ReportedRefund.Status.SUCCEEDED ? entry.refundedMinor() : entry.amountMinor();
+        String payment = entry.accountId() + "/" + entry.refTx();
+        return new ReportedRefund(
+                entry.txId(),
+                payment.length() <= ReportedRefund.LONGEST_ID ? List.of(payment) : List.of(),
+                Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
+                status);
+    }
+
+    /** Interprets the reply to a request for any refund by its id. */
+    static ProviderResult toFind(String id, HttpResult http) {
+        if (!(http instanceof Replied reply)) {
+            return new ProviderResult(new Unknown("no_reply"), null);
+        }
+        LedgerBody body = LedgerBody.of(reply.body());
+        return switch (reply.status()) {
+            case 200 -> ProviderResult.found(id, report(id, body));
+            case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
+            default ->
+                new ProviderResult(
+                        reply.status() == 404 && body.code().equals("not_found")
+                                ? new NotFound("by its id")
+                                : unexplained(reply.status(), body),
+                        null);
+        };
+    }
+
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
     static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
@@ -101,8 +155,14 @@ final class LedgerReplies {
             }
             // An entry under another key is never our evidence, even if its id was recorded for our refund.
             Reply evidence = entry.txId().equals(order.providerKey().value()) ? item.reply(200) : null;
-            refunds.add(
-                    new ListedRefund(entry.txId(), entry.txId(), entry.amount(), null, toEvent(order, item), evidence));
+            refunds.add(new ListedRefund(
+                    entry.txId(),
+                    entry.txId(),
+                    entry.amount(),
+                    null,
+                    toEvent(order, item),
+                    evidence,
+                    report(entry.txId(), item)));
         }
         return new Listing.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
     }

@@ -7,7 +7,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -79,15 +78,11 @@ public final class LedgerWebhooks implements WebhookReader {
     }
 
     private static WebhookMessage authentic(String id, LedgerBody body) {
-        LedgerEntry entry = body.entry();
+        ProviderEvent event = LedgerReplies.report(id, body);
         return new Authentic(
-                entry == null
+                event == null
                         ? new ProviderEvent(
                                 id, About.NONE, order -> new Unknown("unreadable_event"), body.webhookReply())
-                        : new ProviderEvent(
-                                id,
-                                new About(entry.txId(), null),
-                                order -> LedgerReplies.toEvent(order, body),
-                                body.webhookReply()));
+                        : event);
     }
 }

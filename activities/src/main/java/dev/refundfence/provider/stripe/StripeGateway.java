@@ -106,6 +106,13 @@ public final class StripeGateway implements ProviderGateway {
         };
     }
 
+    @Override
+    public ProviderResult find(String providerRefundId) {
+        return StripeBody.ID.matcher(providerRefundId).matches()
+                ? StripeReplies.toFind(providerRefundId, wire.get(REFUNDS + "/" + providerRefundId))
+                : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
+    }
+
     /**
      * Builds requests with Stripe's library and sends them with {@link SingleAttemptHttpClient}. The library's own HTTP client
      * repeats a POST whose connection closed without a reply, and no setting prevents that.

@@ -12,6 +12,7 @@ import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -20,6 +21,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReviewReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps Stripe's replies to outcomes.
@@ -76,6 +80,48 @@ final class StripeReplies {
         return new StripeReplies(order, NextAction.RECONCILE).ofEntry(refund);
     }
 
+    /** The refund in {@code object} as an event with that id; null if it is no readable refund. */
+    static @Nullable ProviderEvent report(String id, StripeBody object) {
+        StripeEntry refund = object.entry();
+        if (refund == null) {
+            return null;
+        }
+        List<String> payments = Stream.of(refund.paymentIntent(), refund.charge())
+                .filter(StripeBody.ID.asMatchPredicate())
+                .toList();
+        ReportedRefund.Status status = switch (refund.status()) {
+            case "succeeded" -> ReportedRefund.Status.SUCCEEDED;
+            case "pending", "requires_action" -> ReportedRefund.Status.PENDING;
+            case "failed", "canceled" -> ReportedRefund.Status.FAILED;
+            default -> ReportedRefund.Status.UNKNOWN;
+        };
+        return new ProviderEvent(
+                id,
+                new ProviderEvent.About(refund.providerKey(), refund.id()),
+                order -> toEvent(order, refund),
+                object.reply("no_status"),
+                new ReportedRefund(refund.id(), payments, refund.amount(), status));
+    }
+
+    /** Interprets the reply to a request for any refund by its id. */
+    static ProviderResult toFind(String id, HttpResult http) {
+        if (!(http instanceof Replied reply)) {
+            return new ProviderResult(new Unknown("no_reply"), null);
+        }
+        StripeBody body = StripeBody.of(reply.body());
+        String code = StripeRefusals.ownCode(body);
+        return switch (reply.status()) {
+            case 200 -> ProviderResult.found(id, report(id, body));
+            case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
+            default ->
+                new ProviderResult(
+                        reply.status() == 404 && code.equals("resource_missing")
+                                ? new ProviderOutcome.NotFound("by its id")
+                                : unexplained(reply, code),
+                        null);
+        };
+    }
+
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
     static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
@@ -100,7 +146,8 @@ final class StripeReplies {
                     amount,
                     refund.madeAt(),
                     toEvent(order, refund),
-                    item.reply(LISTED)));
+                    item.reply(LISTED),
+                    report(refund.id(), item)));
         }
         Optional<String> lastId = refunds.isEmpty()
                 ? Optional.empty()

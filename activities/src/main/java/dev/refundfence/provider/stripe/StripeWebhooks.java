@@ -6,7 +6,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
@@ -108,13 +107,9 @@ public final class StripeWebhooks implements WebhookReader {
                 return dispute(event, object).orElseGet(() -> unreadable(id, event, "unreadable_dispute"));
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
-            StripeEntry refund = object.entry();
+            ProviderEvent refund = StripeReplies.report(id, object);
             if (refund != null && (aboutRefund || type.equals("charge.refunded"))) {
-                return new Authentic(new ProviderEvent(
-                        id,
-                        new About(refund.providerKey(), refund.id()),
-                        order -> StripeReplies.toEvent(order, refund),
-                        object.reply("no_status")));
+                return new Authentic(refund);
             }
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();

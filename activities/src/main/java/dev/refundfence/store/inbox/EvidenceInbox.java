@@ -6,6 +6,7 @@ import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.sql.CommitUnknownException;
@@ -21,6 +22,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.ReportedRefunds;
 import java.util.ArrayList;
 import java.util.List;
 import org.jooq.Condition;
@@ -63,7 +65,10 @@ public final class EvidenceInbox {
          */
         record Matched(long observationId, RefundRequest refund, boolean wake) implements InboxAnswer {}
 
-        /** Stored, and it matches no known refund. */
+        /** Stored. It matches no known refund, but names a payment of ours, on which it counts until it is looked up. */
+        record Outside(long observationId) implements InboxAnswer {}
+
+        /** Stored, and it matches no known refund and no known payment. */
         record Unmatched(long observationId) implements InboxAnswer {}
 
         /** The same event was stored before: nothing was done. */
@@ -79,6 +84,20 @@ public final class EvidenceInbox {
     public InboxAnswer store(EvidenceSource source, String fileHash, SettlementLine line) {
         EvidenceSource hinting = new EvidenceSource(source.provider(), source.account(), false);
         return store(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event());
+    }
+
+    /**
+     * Stores, as hints, the refunds that the look-up of one of ours has listed besides it. Skips our other refunds. Idempotent,
+     * also after a {@link CommitUnknownException}.
+     */
+    public void storeListed(String provider, String account, List<ProviderEvent> listed) {
+        EvidenceSource source = new EvidenceSource(provider, account, false);
+        for (ProviderEvent event : listed) {
+            if (transactions.read(sql -> find(sql, source, event.about()) == null)) {
+                String status = event.reply().statusWord();
+                store(source, "lookup", "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
+            }
+        }
     }
 
     /**
@@ -114,16 +133,34 @@ public final class EvidenceInbox {
         Long jobId = find(sql, source, event.about());
         boolean verified = source.isProof() && jobId != null;
         var origin = new NewObservation.Source(source.provider(), source.account(), kind, dedupKey, verified);
+        ReportedRefunds others = new ReportedRefunds(sql, source.provider(), source.account());
+        ReportedRefund reported = event.refund();
         if (jobId == null) {
-            // There is no refund to compare the event with. If one is matched later, "changed" causes a look-up, even
-            // after a success.
-            return new InboxAnswer.Unmatched(
-                    append(sql, origin, event, null, event.about().providerKey(), ProviderEvent.CHANGED));
+            long id = appendUnmatched(sql, origin, event);
+            return reported != null && others.add(reported, kind, id)
+                    ? new InboxAnswer.Outside(id)
+                    : new InboxAnswer.Unmatched(id);
         }
-        LockedRefund refund = LockedRefund.lock(sql, jobId);
+        InboxAnswer matched = apply(LockedRefund.lock(sql, jobId), origin, event);
+        if (reported != null) {
+            others.matched(reported.providerRefundId());
+        }
+        return matched;
+    }
+
+    /** The event keeps what it reports, for the refund that it may be matched to later. */
+    static long appendUnmatched(DSLContext sql, NewObservation.Source origin, ProviderEvent event) {
+        ReportedRefund reported = event.refund();
+        // "Changed" causes a look-up, even after a success.
+        ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
+        return append(sql, origin, event, null, event.about().providerKey(), outcome);
+    }
+
+    static InboxAnswer.Matched apply(LockedRefund refund, NewObservation.Source origin, ProviderEvent event) {
         ProviderOutcome outcome = event.meaning().apply(refund.order());
-        long id = append(sql, origin, event, jobId, refund.row.getProviderKey(), outcome);
-        boolean wake = EvidenceRule.arrived(refund, new Observation(id, kind, null, outcome, verified, refund.now()));
+        long id = append(refund.sql, origin, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
+        boolean wake = EvidenceRule.arrived(
+                refund, new Observation(id, origin.kind(), null, outcome, origin.verified(), refund.now()));
         return new InboxAnswer.Matched(id, Jobs.request(refund.row), wake);
     }
 
@@ -141,7 +178,7 @@ public final class EvidenceInbox {
     }
 
     /** Needs no lock: our key never changes, nor does the provider's id once it is set. */
-    private static @Nullable Long find(DSLContext sql, EvidenceSource source, ProviderEvent.About about) {
+    static @Nullable Long find(DSLContext sql, EvidenceSource source, ProviderEvent.About about) {
         Long byKey = about.providerKey() == null
                 ? null
                 : find(sql, source, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));

@@ -105,19 +105,41 @@ public final class OrphanMatcher {
     /** Returns false if another instance stored the match first. */
     private boolean store(Match match) {
         try {
-            return transactions.write(sql -> {
-                LockedRefund refund = LockedRefund.lock(sql, match.jobId());
-                sql.insertInto(OBSERVATION_MATCHES)
-                        .set(OBSERVATION_MATCHES.OBSERVATION_ID, match.observationId())
-                        .set(OBSERVATION_MATCHES.JOB_ID, match.jobId())
-                        .set(OBSERVATION_MATCHES.BY_WHAT, match.byWhat())
-                        .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
-                        .execute();
-                EvidenceRule.arrived(refund, refund.history().observation(match.observationId()));
-                return true;
-            });
+            return transactions.write(sql ->
+                    store(LockedRefund.lock(sql, match.jobId()), List.of(match.observationId()), match.byWhat()));
         } catch (DuplicateKeyException alreadyMatched) {
             return false;
         }
+    }
+
+    /** Matches the orphans that name this provider id to a refund whose history has not been read yet. */
+    static void matchAll(LockedRefund refund, String providerRefundId) {
+        List<Long> orphans = refund.sql
+                .select(PROVIDER_OBSERVATIONS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .leftAntiJoin(OBSERVATION_MATCHES)
+                .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
+                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(refund.row.getProvider()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(refund.row.getProviderAccount()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
+                .fetch(PROVIDER_OBSERVATIONS.ID);
+        store(refund, orphans, "provider_refund_id");
+    }
+
+    // All matches are inserted first, because the refund's history is read only once.
+    private static boolean store(LockedRefund refund, List<Long> observationIds, String byWhat) {
+        for (long id : observationIds) {
+            refund.sql
+                    .insertInto(OBSERVATION_MATCHES)
+                    .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
+                    .set(OBSERVATION_MATCHES.JOB_ID, refund.row.getId())
+                    .set(OBSERVATION_MATCHES.BY_WHAT, byWhat)
+                    .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
+                    .execute();
+        }
+        observationIds.forEach(
+                id -> EvidenceRule.arrived(refund, refund.history().observation(id)));
+        return true;
     }
 }

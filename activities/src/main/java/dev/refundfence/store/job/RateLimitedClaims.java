@@ -77,6 +77,11 @@ public final class RateLimitedClaims {
         return counted(claims.claim(key, claimId, provider::equals));
     }
 
+    /** Takes one call from the provider's rate limit for a look-up that has no refund of ours. False if it has no room now. */
+    public boolean takeCall(String provider) {
+        return rateLimit(provider).drawAndTake();
+    }
+
     /** From now on, this process leaves new claims to the gates, which other instances serve. */
     public void closeFastLane() {
         stopping = true;

@@ -161,20 +161,16 @@ public final class OutsideMoney {
 
     /** Stops counting the outside refund that this job is booked as, if there is one. The payment must be locked. */
     static void adopt(DSLContext sql, RefundJobsRecord job) {
-        Entry theirs = find(sql, job.getScope(), job.getPaymentId(), job.getProviderRefundId());
-        if (theirs != null) {
+        OutsideMoneyRecord row = sql.fetchOne(
+                OUTSIDE_MONEY, is(job.getScope(), job.getPaymentId(), Kind.REFUND, job.getProviderRefundId()));
+        if (row != null) {
+            Entry theirs = entry(row);
             put(
                     sql,
                     job.getScope(),
                     job.getPaymentId(),
                     new Entry(Kind.REFUND, theirs.reference(), State.OURS, theirs.amount(), theirs.source(), null));
         }
-    }
-
-    /** That payment's outside refund with this provider id, in any state; null if it has none. */
-    public static @Nullable Entry find(DSLContext sql, String scope, String paymentId, String providerRefundId) {
-        OutsideMoneyRecord row = sql.fetchOne(OUTSIDE_MONEY, is(scope, paymentId, Kind.REFUND, providerRefundId));
-        return row == null ? null : entry(row);
     }
 
     /** A payment's newest entries, at most {@code limit}, without those that turned out to be ours. */

@@ -158,9 +158,12 @@ public final class Payments {
                 .set(PAYMENTS.CAPTURED_MINOR, payment.captured().minor())
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
+        Payment.At at = payment.at();
+        boolean changed = new ReportedRefunds(sql, at.provider(), at.account()).countOn(at.providerPaymentId());
+        changed |= Disputes.applyEarlier(sql, at);
         return new RegisterAnswer.Registered(
-                Disputes.applyEarlier(sql, payment.at())
-                        ? StoredPayment.of(sql.fetchSingle(PAYMENTS, Balances.is(payment.at())))
+                changed
+                        ? StoredPayment.of(sql.fetchSingle(PAYMENTS, Balances.is(at)))
                         : new StoredPayment(payment, 0, 0, 0, 0, false));
     }
 }

@@ -2,10 +2,13 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
 import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.payment.ReportedRefunds;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -14,7 +17,7 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Orphans: evidence that matches none of our refunds and is not yet explained. */
+/** Orphans: evidence that matches none of our refunds or payments and is not yet explained. */
 public final class Orphans {
     private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
 
@@ -33,6 +36,12 @@ public final class Orphans {
                     .from(OBSERVATION_MATCHES)
                     .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
             .andNot(isDismissed(PROVIDER_OBSERVATIONS))
+            .andNotExists(DSL.selectOne()
+                    .from(OUTSIDE_MONEY, PAYMENTS)
+                    .where(ReportedRefunds.isEntryOf(
+                            PROVIDER_OBSERVATIONS.PROVIDER,
+                            PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
+                            PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
             .andNotExists(DSL.selectOne()
                     .from(SAME)
                     .where(SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))

@@ -27,10 +27,10 @@ public sealed interface ResolutionAnswer {
     /** The provider may have forgotten the key: a send now could be a second refund. */
     record KeyTooOld() implements ResolutionAnswer {}
 
-    /** The provider's refund of that id belongs to another refund. */
+    /** The provider's refund of that id belongs to another refund or payment. */
     record Ambiguous(String providerRefundId) implements ResolutionAnswer {}
 
-    /** The provider said that another currency moved than was ordered, and the proposal names none. */
+    /** The provider said that other money moved than the proposal books: another currency, or an outside refund of another amount. */
     record OtherMoneyMoved(Money moved) implements ResolutionAnswer {}
 
     /** The database may have lost a send of this refund, and it has not been looked up since. */

@@ -14,13 +14,17 @@ import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.payment.OutsideMoney;
+import dev.refundfence.store.payment.ReportedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
 import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
 import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Duration;
+import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -39,7 +43,8 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
             return new ReviewChanged(state(), new Attempt(job.getAttempt()));
         }
         if (!proposal.resolution().assumesNothingMoved()) {
-            return currencyMismatch(proposal.moved());
+            ResolutionAnswer other = otherOutsideRefund(proposal.moved());
+            return other == null ? currencyMismatch(proposal.moved()) : other;
         }
         RefundFacts facts = history.facts(job);
         if (!facts.hasSendInDoubt(contract) && facts.hasDeclinedSend()) {
@@ -58,6 +63,29 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
         }
         boolean sends = proposal.resolution() == Resolution.SEND_AGAIN;
         return sends && facts.isKeyTooOld(contract, history.now()) ? new KeyTooOld() : null;
+    }
+
+    // An outside refund stops counting when it is booked as this refund, so it must be of this payment and be booked in
+    // full.
+    private @Nullable ResolutionAnswer otherOutsideRefund(Proposal.@Nullable Moved moved) {
+        if (moved == null) {
+            return null;
+        }
+        var row = new ReportedRefunds(sql, job.getProvider(), job.getProviderAccount()).find(moved.providerRefundId());
+        OutsideMoney.State state = row == null ? null : ReportedRefunds.state(row);
+        if (row == null || (state != OutsideMoney.State.REPORTED && state != OutsideMoney.State.BOOKED)) {
+            return null;
+        }
+        List<String> payments = ReportedRefunds.paymentIds(row);
+        if (state == OutsideMoney.State.BOOKED
+                && !payments.isEmpty()
+                && !payments.contains(history.providerPaymentId())) {
+            return new ResolutionAnswer.Ambiguous(moved.providerRefundId());
+        }
+        Money reported = ReportedRefunds.amount(row);
+        return reported == null || reported.equals(moved.money(Jobs.amount(job)))
+                ? null
+                : new ResolutionAnswer.OtherMoneyMoved(reported);
     }
 
     // An operator may overrule the currency that the provider reported, but only by naming a currency.
