@@ -70,6 +70,13 @@ groups:
           summary: "A provider told of a second success of the same refund"
           runbook: docs/runbook.md#refundpaidtwice
 
+      - alert: RefundPaidBothWays
+        expr: max(refund_review_open{reason="paid_both_ways"}) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} refunds were paid another way, and their provider now reports a success"
+          runbook: docs/runbook.md#refundpaidbothways
+
       - alert: RefundEvidenceUnconfirmed
         expr: >
           max(refund_review_open{reason="late_evidence_unconfirmed"})

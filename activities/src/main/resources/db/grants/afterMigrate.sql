@@ -22,5 +22,6 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dispute_reports TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.refund_approvals TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_budgets TO ${accounts};

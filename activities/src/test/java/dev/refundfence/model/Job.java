@@ -21,6 +21,8 @@ final class Job {
     int booked = 1;
     int businessRows;
     boolean alerted;
+    /** Whether operators recorded a transfer in place of this refund. */
+    boolean paidAnotherWay;
     /** Whether the booked id is the provider's second refund id. */
     boolean bookedAnew;
     /** Whether the claim is too old to begin a call. */
@@ -44,6 +46,7 @@ final class Job {
         booked = codec.bits(booked, 2);
         businessRows = codec.bits(businessRows, 2);
         alerted = codec.flag(alerted);
+        paidAnotherWay = codec.flag(paidAnotherWay);
         bookedAnew = codec.flag(bookedAnew);
         claimOld = codec.flag(claimOld);
         due = codec.constant(due, Due.ALL);

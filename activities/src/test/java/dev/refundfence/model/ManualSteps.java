@@ -18,7 +18,7 @@ final class ManualSteps {
     void offer(World world, Choices<World> choices) {
         cancel(world, choices);
         boolean inReview = world.job.state == RefundState.MANUAL_REVIEW;
-        boolean mayLook = inReview || world.job.state == RefundState.FAILED;
+        boolean mayLook = inReview || world.job.state == RefundState.FAILED || world.job.state == RefundState.RETURNED;
         if (!world.operator.looked && mayLook && world.operator.acts < ACTS) {
             choices.fault(Fault.OPERATOR, () -> "an operator looks at the refund" + describeView(world), this::look);
         }
@@ -84,7 +84,8 @@ final class ManualSteps {
             return;
         }
         boolean review = world.operator.seen == RefundState.MANUAL_REVIEW;
-        if (world.operator.sawMoney && (review || isProven(world))) {
+        boolean failed = world.operator.seen == RefundState.FAILED;
+        if (world.operator.sawMoney && (review || (failed && isProven(world)))) {
             choices.fault(Fault.OPERATOR, () -> "the operator confirms: succeeded", this::confirmSucceeded);
         } else if (!world.operator.sawMoney && review && mayRelease(world)) {
             choices.fault(Fault.OPERATOR, () -> "the operator confirms: nothing moved", this::release);
@@ -103,6 +104,22 @@ final class ManualSteps {
                     () -> "the operator orders: look up again",
                     next -> resume(next, Resolution.LOOK_UP_AGAIN));
         }
+        if (!world.job.paidAnotherWay && mayRelease(world) && !hasProvenSuccess(world)) {
+            choices.fault(Fault.OPERATOR, () -> "the operator records: paid another way", this::payAnotherWay);
+        }
+    }
+
+    /** The store also allows it if a failure was proven after the success; the search does not know that order. */
+    private static boolean hasProvenSuccess(World world) {
+        Evidence all = Evidence.stored(world);
+        return world.job.state != RefundState.RETURNED && (all.succeededAnew() || all.succeededFirst());
+    }
+
+    /** Like a release, it is wrong if the provider hid the refund. */
+    private void payAnotherWay(World world) {
+        checkRelease(world);
+        world.operator.releasedMisled |= world.operator.misled && world.job.state == RefundState.MANUAL_REVIEW;
+        submit(world, Resolution.PAID_ANOTHER_WAY);
     }
 
     private boolean fenceHolds(World world) {
@@ -174,6 +191,11 @@ final class ManualSteps {
             case CONFIRM_NOTHING_MOVED -> {
                 job.enter(RefundState.FAILED);
                 job.reserved = 0;
+            }
+            case PAID_ANOTHER_WAY -> {
+                job.enter(job.state == RefundState.RETURNED ? RefundState.RETURNED : RefundState.FAILED);
+                job.reserved = 0;
+                job.paidAnotherWay = true;
             }
             case DISMISS -> throw new IllegalArgumentException("dismiss changes nothing that the model has");
             case LOOK_UP_AGAIN, SEND_AGAIN -> {

@@ -82,11 +82,12 @@ final class OperationExecutor {
         boolean unchanged = world.job.state == seen.state() && world.job.attempt == seen.attempt();
         boolean confirms = resolving.resolution() == Resolution.CONFIRM_SUCCEEDED;
         boolean failed = world.job.state == RefundState.FAILED;
-        boolean open = world.job.state == RefundState.MANUAL_REVIEW || (failed && confirms);
+        boolean pays = resolving.resolution() == Resolution.PAID_ANOTHER_WAY;
+        boolean open = pays ? isStillOwed(world) : world.job.state == RefundState.MANUAL_REVIEW || (failed && confirms);
         boolean sends = resolving.resolution() == Resolution.SEND_AGAIN;
-        boolean releases = sends || resolving.resolution() == Resolution.CONFIRM_NOTHING_MOVED;
+        boolean releases = sends || pays || resolving.resolution() == Resolution.CONFIRM_NOTHING_MOVED;
         boolean proven = resolving.anew() ? Evidence.stored(world).succeededAnew() : world.successIsNewest;
-        if (!unchanged || !open || (releases && world.unread != 0) || (failed && !proven)) {
+        if (!unchanged || !open || (releases && world.unread != 0) || (failed && confirms && !proven)) {
             return "review changed";
         }
         if (world.isRefusedForNow(setting)) {
@@ -97,6 +98,16 @@ final class OperationExecutor {
         }
         boolean mayResend = setting.contract().mayResend && world.job.keyAge == 0;
         return sends && world.openSends() > 0 && !mayResend ? "key too old" : "applied";
+    }
+
+    private static boolean isStillOwed(World world) {
+        boolean unpaid = switch (world.job.state) {
+            case MANUAL_REVIEW, FAILED ->
+                !world.successIsNewest && !Evidence.stored(world).succeededAnew();
+            case RETURNED -> true;
+            case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
+        };
+        return unpaid && !world.job.paidAnotherWay;
     }
 
     private void cancel(World world, Operation.Cancel cancel) {

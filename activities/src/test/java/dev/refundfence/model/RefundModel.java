@@ -76,6 +76,9 @@ final class RefundModel implements Model<World> {
         if (job.refunded() < 0 || job.refunded() + job.reserved > 1) {
             return Violation.OVER_CAPTURED;
         }
+        if (job.paidAnotherWay && !job.state.isClosed()) {
+            return Violation.REOPENED;
+        }
         return switch (job.state) {
             case READY, RUNNING, MANUAL_REVIEW -> open(world);
             case SUCCEEDED -> succeeded(world);

@@ -20,6 +20,7 @@ import dev.refundfence.store.operations.OverdueRefundsTest;
 import dev.refundfence.store.outbox.OutboxTest;
 import dev.refundfence.store.payment.DisputesTest;
 import dev.refundfence.store.review.MovedMoneyTest;
+import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.ResolutionsTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,6 +65,9 @@ class StoreOnMariaDbTest {
 
     @Nested
     class Hold extends HoldsTest {}
+
+    @Nested
+    class PaidAnotherWay extends PaidAnotherWayTest {}
 
     @Nested
     class Evidence extends EvidenceRuleTest {}

@@ -92,7 +92,8 @@ final class Review implements Runnable {
         @Option(
                 names = "--resolution",
                 required = true,
-                description = "confirm_succeeded, confirm_nothing_moved, look_up_again, send_again or dismiss.")
+                description =
+                        "confirm_succeeded, confirm_nothing_moved, look_up_again, send_again, paid_another_way or dismiss.")
         @SuppressWarnings("NullAway.Init") // Set by picocli.
         String resolution;
 

@@ -28,7 +28,7 @@ record ResolutionBody(
         } catch (IllegalArgumentException unknown) {
             throw StrictJson.invalid(
                     "resolution must be one of confirm_succeeded, confirm_nothing_moved, look_up_again,"
-                            + " send_again, dismiss");
+                            + " send_again, paid_another_way, dismiss");
         }
     }
 

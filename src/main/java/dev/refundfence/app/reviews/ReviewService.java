@@ -101,7 +101,8 @@ final class ReviewService {
                         "look again: the refund is " + now.state().word() + " at attempt "
                                 + now.attempt().number() + ", or a newer proposal was made"
                                 + ", or new evidence has not been evaluated yet, or a failed refund"
-                                + " lacks the provider's own proof of that success");
+                                + " lacks the provider's own proof of that success, or (paid_another_way) it is not owed:"
+                                + " it was refused at acceptance, or is paid already");
             case TooEarly early ->
                 throw new ProblemException(
                         OperatorProblem.TOO_EARLY,
@@ -159,7 +160,7 @@ final class ReviewService {
         boolean areNeeded(Resolution resolution, long minor, String currency) {
             return switch (resolution) {
                 case LOOK_UP_AGAIN -> false;
-                case SEND_AGAIN -> true;
+                case SEND_AGAIN, PAID_ANOTHER_WAY -> true;
                 case CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED, DISMISS -> minor > above.getOrDefault(currency, 0L);
             };
         }

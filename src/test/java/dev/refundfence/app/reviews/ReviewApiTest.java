@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.refund.NextAction;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +38,34 @@ class ReviewApiTest {
 
     private static Response confirm(String operator, String key) {
         return fixture.as(operator).resolve(key, "confirm_succeeded", ID.formatted(key));
+    }
+
+    @Test
+    void money_given_back_another_way_needs_two_people_below_the_limit_too(@TempDir Path home) throws IOException {
+        String key = fixture.inReview(500, "TWD");
+
+        assertThat(fixture.command(
+                        home,
+                        "ann",
+                        "review",
+                        "resolve",
+                        key,
+                        "--resolution",
+                        "paid_another_way",
+                        "--evidence",
+                        "transfer 7",
+                        "--reason",
+                        "the card is closed"))
+                .contains("waits for another person");
+        String shown = fixture.command(home, "Bob", "review", "approve", key);
+        assertThat(fixture.as("Bob")
+                        .approve(
+                                Long.parseLong(shown.replaceFirst("(?s).*--proposal (\\d+).*", "$1")), "close 5.00 TWD")
+                        .brief())
+                .isEqualTo("200 applied");
+
+        assertThat(fixture.command(home, "Bob", "review", "show", key, "--scope", "desk-shop"))
+                .containsPattern("failure_code +paid_another_way");
     }
 
     @Test

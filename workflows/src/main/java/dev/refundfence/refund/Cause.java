@@ -32,6 +32,8 @@ public enum Cause {
     CONFIRM_SUCCEEDED,
     /** An operator has proof that no money moved and none will. */
     CONFIRM_NOTHING_MOVED,
+    /** Two operators recorded that the customer got the money another way, such as by bank transfer. */
+    PAID_ANOTHER_WAY,
     /** The money came back after a booked success. */
     RETURNED;
 

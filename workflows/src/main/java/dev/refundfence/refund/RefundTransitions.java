@@ -45,8 +45,14 @@ public final class RefundTransitions {
         /** Frees the reserved amount. */
         RELEASE,
         /** Subtracts from the refunded amount, so that it can be refunded again. */
-        REOPEN
+        REOPEN,
+        /** Turns the reservation into outside money. */
+        TRANSFER,
+        /** Books outside money without a reservation, even beyond what was captured. */
+        TRANSFER_UNRESERVED
     }
+
+    private static final String PAID_ANOTHER_WAY = "refund.paid_another_way";
 
     private static final List<Row> ROWS = List.of(
             new Row(null, Cause.ACCEPTED, READY, Booking.RESERVE, "refund.accepted"),
@@ -64,7 +70,10 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK, "refund.succeeded"),
             new Row(MANUAL_REVIEW, Cause.CONFIRM_NOTHING_MOVED, FAILED, Booking.RELEASE, "refund.failed"),
             new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK_UNRESERVED, "refund.succeeded"),
-            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.REOPEN, "refund.returned"));
+            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.REOPEN, "refund.returned"),
+            new Row(MANUAL_REVIEW, Cause.PAID_ANOTHER_WAY, FAILED, Booking.TRANSFER, PAID_ANOTHER_WAY),
+            new Row(FAILED, Cause.PAID_ANOTHER_WAY, FAILED, Booking.TRANSFER_UNRESERVED, PAID_ANOTHER_WAY),
+            new Row(RETURNED, Cause.PAID_ANOTHER_WAY, RETURNED, Booking.TRANSFER_UNRESERVED, PAID_ANOTHER_WAY));
 
     /** The table's key. */
     record Before(@Nullable RefundState from, Cause cause) {}

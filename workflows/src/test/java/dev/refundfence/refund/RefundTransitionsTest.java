@@ -62,7 +62,7 @@ class RefundTransitionsTest {
     @Test
     void a_closed_state_is_left_only_by_a_return_or_an_operator_with_proof() {
         assertThat(rows())
-                .filteredOn(row -> row.from() != null && row.from().isClosed())
+                .filteredOn(row -> row.from() != null && row.from().isClosed() && row.to() != row.from())
                 .containsExactlyInAnyOrder(
                         RefundTransitions.of(RefundState.SUCCEEDED, Cause.RETURNED),
                         RefundTransitions.of(RefundState.FAILED, Cause.CONFIRM_SUCCEEDED));
@@ -85,6 +85,9 @@ class RefundTransitionsTest {
                             case BOOK -> "reserved to refunded";
                             case BOOK_UNRESERVED -> "free to refunded";
                             case RELEASE -> "reserved to free";
+                            // Outside money is no refund of ours.
+                            case TRANSFER -> "reserved to free";
+                            case TRANSFER_UNRESERVED -> "free to free";
                             case REOPEN -> "refunded to free";
                         });
     }
@@ -94,7 +97,8 @@ class RefundTransitionsTest {
     void acceptance_review_and_every_end_have_an_event(Row row) {
         boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
         String ofState = told ? "refund." + row.to().word() : null;
-        assertThat(row.event()).isEqualTo(row.cause() == Cause.ACCEPTED ? "refund.accepted" : ofState);
+        boolean ofCause = row.cause() == Cause.ACCEPTED || row.cause() == Cause.PAID_ANOTHER_WAY;
+        assertThat(row.event()).isEqualTo(ofCause ? "refund." + row.cause().word() : ofState);
     }
 
     private static String keptAs(RefundState state) {

@@ -53,6 +53,8 @@ final class StateMachinePage {
             case BOOK -> "book the reserved amount";
             case BOOK_UNRESERVED -> "book without a reservation";
             case RELEASE -> "release the reservation";
+            case TRANSFER -> "reservation becomes outside money";
+            case TRANSFER_UNRESERVED -> "booked as outside money";
             case REOPEN -> "make the amount refundable again";
         };
         String event = row.event() == null ? "-" : "`" + row.event() + "`";

@@ -14,18 +14,23 @@ import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies evidence to a refund in the transaction that stores it. Evidence never moves money: it makes the refund due
  * for a claim, and stays unread until that claim's write has evaluated it.
  */
 public final class EvidenceRule {
+    private static final Logger LOG = LoggerFactory.getLogger(EvidenceRule.class);
+
     private EvidenceRule() {}
 
     /**
@@ -34,6 +39,14 @@ public final class EvidenceRule {
      * @return whether the refund is due earlier now, so that its workflow must be woken
      */
     public static boolean arrived(LockedRefund refund, Observation observation) {
+        if (isPaidAnotherWay(refund) && observation.outcome() instanceof Succeeded) {
+            // Even a hint raises the alert: the sooner a person knows, the likelier the transfer can be recalled.
+            Transactions.afterCommit(
+                    refund.sql,
+                    () -> LOG.error(
+                            "paid_both_ways: job {} was paid another way, and its provider now reports a success",
+                            refund.row.getId()));
+        }
         if (!matters(refund, observation)) {
             return false;
         }
@@ -115,9 +128,13 @@ public final class EvidenceRule {
                         || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent);
             // The booked refund was returned, or a second one was paid.
             case SUCCEEDED -> changed || (booked ? outcome instanceof Failed : outcome instanceof Succeeded);
-            case FAILED -> outcome instanceof Succeeded;
+            case FAILED -> outcome instanceof Succeeded || (changed && isPaidAnotherWay(refund));
             case RETURNED, CANCELLED -> false;
         };
+    }
+
+    private static boolean isPaidAnotherWay(LockedRefund refund) {
+        return Cause.PAID_ANOTHER_WAY.word().equals(refund.row.getFailureCode());
     }
 
     private static void markUnread(LockedRefund refund, Observation observation) {

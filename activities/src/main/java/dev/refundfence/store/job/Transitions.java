@@ -13,6 +13,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.outbox.RefundEvent;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.OutsideMoney;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,6 +85,8 @@ public final class Transitions {
     }
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
+        // A returned refund keeps the time of its success.
+        boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
         if (state != RefundState.READY && row.getHold() != null) {
             row.setHold(null);
@@ -97,8 +100,7 @@ public final class Transitions {
             row.setNextRunAt(null);
             row.setNotBefore(null);
             row.setPendingReason(null);
-            // A returned refund keeps the time of its success.
-            row.setClosedAt(state == RefundState.RETURNED ? row.getClosedAt() : now);
+            row.setClosedAt(keepsTime ? row.getClosedAt() : now);
         }
     }
 
@@ -117,6 +119,11 @@ public final class Transitions {
             case BOOK_UNRESERVED -> moved = Balances.book(sql, row, toBook, 0);
             case RELEASE -> Balances.release(sql, row);
             case REOPEN -> moved = Balances.reopen(sql, row);
+            case TRANSFER -> {
+                Balances.release(sql, row);
+                bookTransfer(sql, row);
+            }
+            case TRANSFER_UNRESERVED -> bookTransfer(sql, row);
         }
         RefundState from = transition.from();
         PlainSql.execute(
@@ -133,11 +140,25 @@ public final class Transitions {
                 row.getUpdatedAt());
         if (transition.event() != null) {
             RefundEvent.publish(sql, transition.event(), row, moved);
-            if (from != null) {
+            if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(
                         sql, new MetricEvent.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
             }
         }
+    }
+
+    private static void bookTransfer(DSLContext sql, RefundJobsRecord row) {
+        OutsideMoney.put(
+                sql,
+                row.getScope(),
+                row.getPaymentId(),
+                new OutsideMoney.Entry(
+                        OutsideMoney.Kind.TRANSFER,
+                        row.getOperationKey(),
+                        OutsideMoney.State.BOOKED,
+                        Jobs.amount(row),
+                        "operator",
+                        null));
     }
 }

@@ -125,6 +125,9 @@ public final class BacklogCounts {
                 .groupBy(REFUND_JOBS.REVIEW_REASON)
                 .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
         reviews.put(OpenReview.SUCCEEDED_AFTER_FAILED, succeededAfterFailed(sql));
+        reviews.put(OpenReview.PAID_BOTH_WAYS, (long) sql.fetchCount(REFUND_JOBS, Reviews.IS_PAID_BOTH_WAYS));
+        reviews.put(
+                OpenReview.TRANSFER_UNAPPROVED, (long) sql.fetchCount(REFUND_JOBS, Reviews.HAS_UNAPPROVED_TRANSFER));
         for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
             reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
         }

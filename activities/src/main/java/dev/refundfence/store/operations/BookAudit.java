@@ -14,6 +14,7 @@ import dev.refundfence.store.review.Resolution;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
@@ -57,6 +58,7 @@ public final class BookAudit {
             found.addAll(rowsWithoutSuccess(sql));
             found.addAll(refundsWithoutPayment(sql));
             found.addAll(countedTwice(sql));
+            found.addAll(transfers(sql));
             return found;
         });
     }
@@ -111,6 +113,33 @@ public final class BookAudit {
                 .and(OutsideMoney.COUNTS)
                 .fetch(row -> new BookDifference(
                         "outside_money", "payment " + row.value1() + "/" + row.value2(), 0, row.value3()));
+    }
+
+    /** Refunds that were paid another way without a transfer of their amount, and transfers that no two operators recorded. */
+    private static List<BookDifference> transfers(DSLContext sql) {
+        Condition isRecorded = REFUND_JOBS.ID.in(DSL.select(REVIEW_RESOLUTIONS.JOB_ID)
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.PAID_ANOTHER_WAY.word()))
+                .and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull()));
+        Condition isTransfer =
+                OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.TRANSFER.word()).and(OutsideMoney.COUNTS);
+        Condition isItsOwn = OUTSIDE_MONEY
+                .SCOPE
+                .eq(REFUND_JOBS.SCOPE)
+                .and(OUTSIDE_MONEY.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .and(OUTSIDE_MONEY.REFERENCE.eq(REFUND_JOBS.OPERATION_KEY));
+        Field<Long> booked = DSL.coalesce(OUTSIDE_MONEY.COUNTED_MINOR, DSL.inline(0L));
+        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, booked)
+                .from(REFUND_JOBS)
+                .leftJoin(OUTSIDE_MONEY)
+                .on(isItsOwn, isTransfer)
+                .where(isRecorded, booked.ne(REFUND_JOBS.AMOUNT_MINOR))
+                .unionAll(DSL.select(OUTSIDE_MONEY.SCOPE, OUTSIDE_MONEY.REFERENCE, DSL.inline(0L), booked)
+                        .from(OUTSIDE_MONEY)
+                        .where(isTransfer)
+                        .andNotExists(DSL.selectOne().from(REFUND_JOBS).where(isItsOwn, isRecorded)))
+                .fetch(row -> new BookDifference(
+                        "outside_money", "refund " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
     }
 
     private static List<BookDifference> refundsWithoutPayment(DSLContext sql) {

@@ -13,13 +13,15 @@ public enum Resolution {
     LOOK_UP_AGAIN,
     /** Send the refund again, under the same key. */
     SEND_AGAIN,
-    /** Late evidence that no look-up confirmed was wrong: the refund stays as it is and leaves the list. */
+    /** The customer got the money another way: the refund is never sent, and its amount is booked as outside money. */
+    PAID_ANOTHER_WAY,
+    /** The late evidence behind an alert, or an unapproved transfer, was wrong: the refund stays as it is and leaves the list. */
     DISMISS;
 
     /** Whether it assumes that no money moved. If so, no send may still be in flight and no evidence may be unread. */
     boolean assumesNothingMoved() {
         return switch (this) {
-            case CONFIRM_NOTHING_MOVED, SEND_AGAIN -> true;
+            case CONFIRM_NOTHING_MOVED, SEND_AGAIN, PAID_ANOTHER_WAY -> true;
             case CONFIRM_SUCCEEDED, LOOK_UP_AGAIN, DISMISS -> false;
         };
     }
@@ -34,6 +36,7 @@ public enum Resolution {
             case CONFIRM_SUCCEEDED -> "book " + moved;
             case CONFIRM_NOTHING_MOVED -> "release " + ordered;
             case SEND_AGAIN -> "send " + ordered;
+            case PAID_ANOTHER_WAY -> "close " + ordered;
             case DISMISS -> "dismiss " + ordered;
             case LOOK_UP_AGAIN -> "none";
         };

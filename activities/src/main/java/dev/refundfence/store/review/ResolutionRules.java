@@ -2,8 +2,10 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -25,6 +27,7 @@ import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Duration;
 import java.util.List;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -49,7 +52,8 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
         RefundFacts facts = history.facts(job);
         if (!facts.hasSendInDoubt(contract) && facts.hasDeclinedSend()) {
             // Every send was declined, so none is in flight. But a later send may be among lost commits.
-            boolean inDoubt = proposal.resolution() == Resolution.CONFIRM_NOTHING_MOVED
+            boolean inDoubt = state() == RefundState.MANUAL_REVIEW
+                    && proposal.resolution() != Resolution.SEND_AGAIN
                     && (history.serverChanged() || LostCommits.needsLookUp(sql, job.getId()));
             return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
         }
@@ -117,13 +121,30 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
                 sql.fetchExists(
                         REFUND_JOBS,
                         REFUND_JOBS.ID.eq(job.getId()),
-                        Reviews.hasOpenAlert(OpenReview.LATE_EVIDENCE_UNCONFIRMED));
+                        Reviews.hasOpenAlert(OpenReview.LATE_EVIDENCE_UNCONFIRMED)
+                                .or(Reviews.IS_PAID_BOTH_WAYS)
+                                .or(Reviews.HAS_UNAPPROVED_TRANSFER));
+            case PAID_ANOTHER_WAY -> isStillOwed();
             case CONFIRM_SUCCEEDED -> state() == RefundState.MANUAL_REVIEW || state() == RefundState.FAILED;
             case CONFIRM_NOTHING_MOVED, LOOK_UP_AGAIN, SEND_AGAIN -> state() == RefundState.MANUAL_REVIEW;
         };
         return open
                 && state() == proposal.seen().state()
                 && job.getAttempt() == proposal.seen().attempt().number();
+    }
+
+    // A refund that was refused at acceptance was never owed.
+    private boolean isStillOwed() {
+        boolean unpaid = switch (state()) {
+            case MANUAL_REVIEW, FAILED -> !isProven(DSL.noCondition());
+            case RETURNED -> true;
+            case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
+        };
+        return unpaid
+                && !sql.fetchExists(
+                        REFUND_TRANSITIONS,
+                        REFUND_TRANSITIONS.JOB_ID.eq(job.getId()),
+                        REFUND_TRANSITIONS.CAUSE.in(Cause.REFUSED.word(), Cause.PAID_ANOTHER_WAY.word()));
     }
 
     // Unread evidence may prove that money moved.
@@ -134,23 +155,25 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
     // The failure was proven, so overruling it takes verified evidence that this provider refund succeeded.
     private boolean lacksProof(Proposal proposal) {
         Proposal.Moved moved = proposal.moved();
-        return state() == RefundState.FAILED && moved != null && !isProven(moved.providerRefundId());
+        return state() == RefundState.FAILED
+                && moved != null
+                && !isProven(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(moved.providerRefundId()));
     }
 
     // A verified failure after the success means that the money was returned.
-    private boolean isProven(String providerRefundId) {
+    private boolean isProven(Condition which) {
         ProviderObservations later = PROVIDER_OBSERVATIONS.as("later");
         return sql.fetchExists(
                 PROVIDER_OBSERVATIONS,
                 ObservationLog.isAbout(job.getId())
                         .and(PROVIDER_OBSERVATIONS.OUTCOME.eq(new Succeeded("").word()))
                         .and(PROVIDER_OBSERVATIONS.VERIFIED.isTrue())
-                        .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                        .and(which)
                         .andNotExists(DSL.selectOne()
                                 .from(later)
                                 .where(later.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
                                 .and(later.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                                .and(later.PROVIDER_REFUND_ID.eq(providerRefundId))
+                                .and(later.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
                                 .and(later.OUTCOME.eq(new Failed("", "").word()))
                                 .and(later.VERIFIED.isTrue())
                                 .and(later.ID.gt(PROVIDER_OBSERVATIONS.ID))));

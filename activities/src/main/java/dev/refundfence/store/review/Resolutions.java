@@ -169,7 +169,7 @@ public final class Resolutions {
         if (cause == Cause.CONFIRM_SUCCEEDED) {
             row.setProviderRefundId(providerRefundId(proposal.moved()));
             row.setFailureCode(null);
-        } else if (cause == Cause.CONFIRM_NOTHING_MOVED) {
+        } else if (cause == Cause.CONFIRM_NOTHING_MOVED || cause == Cause.PAID_ANOTHER_WAY) {
             row.setFailureCode(cause.word());
         } else {
             // An earlier send_again and its success may be among lost commits.
@@ -183,7 +183,7 @@ public final class Resolutions {
         String actor = proposal.proposedBy() + (approver == null ? "" : ", approved by " + approver);
         Transitions.apply(refund, cause, actor, reason, moved(proposal, row));
         observe(refund.sql, proposed, row);
-        if (cause == Cause.CONFIRM_SUCCEEDED
+        if ((cause == Cause.CONFIRM_SUCCEEDED || cause == Cause.PAID_ANOTHER_WAY)
                 && refund.sql.fetchExists(
                         PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.EXCESS_MINOR.gt(0L))) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.Exceeded());
@@ -227,7 +227,7 @@ public final class Resolutions {
         return switch (proposal.resolution()) {
             case CONFIRM_SUCCEEDED -> new Succeeded(providerRefundId(proposal.moved()));
             case CONFIRM_NOTHING_MOVED -> new Declined(proposal.resolution().word());
-            case LOOK_UP_AGAIN, SEND_AGAIN, DISMISS ->
+            case LOOK_UP_AGAIN, SEND_AGAIN, PAID_ANOTHER_WAY, DISMISS ->
                 new Unknown(proposal.resolution().word());
         };
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
@@ -7,6 +8,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.VerifyDecision;
@@ -49,6 +51,30 @@ public final class Reviews {
                     DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY))
             .mapping((word, minor, currency, movedMinor, movedCurrency) ->
                     Resolution.of(word).effect(new Money(minor, currency), new Money(movedMinor, movedCurrency)));
+
+    private static final Condition IS_TRANSFER = REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.PAID_ANOTHER_WAY.word());
+
+    // Lets the next two conditions start from an index.
+    private static final Condition HAS_TRANSFER = REFUND_JOBS.ID.in(
+            DSL.select(REVIEW_RESOLUTIONS.JOB_ID).from(REVIEW_RESOLUTIONS).where(IS_TRANSFER));
+
+    /**
+     * Selects refunds that were paid another way, and whose provider has reported a success that no operator has seen: one
+     * that is newer than the last proposal that was applied.
+     */
+    public static final Condition IS_PAID_BOTH_WAYS = HAS_TRANSFER
+            .and(REFUND_JOBS.FAILURE_CODE.isNotDistinctFrom(Resolution.PAID_ANOTHER_WAY.word()))
+            .andExists(DSL.selectOne()
+                    .from(PROVIDER_OBSERVATIONS)
+                    .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                    .and(PROVIDER_OBSERVATIONS.OUTCOME.eq(new ProviderOutcome.Succeeded("").word()))
+                    .and(PROVIDER_OBSERVATIONS.HEARD_AT.gt(DSL.select(DSL.max(REVIEW_RESOLUTIONS.PROPOSED_AT))
+                            .from(REVIEW_RESOLUTIONS)
+                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(PROVIDER_OBSERVATIONS.JOB_ID))
+                            .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()))));
+
+    /** Selects closed refunds with a proposal of {@code paid_another_way} that was neither applied nor overruled. */
+    public static final Condition HAS_UNAPPROVED_TRANSFER = unapprovedTransfer();
 
     private static final Field<Long> AGE = DSL.field(
             "TIMESTAMPDIFF(SECOND, {0}, {1})", REFUND_JOBS.ID.getDataType(), REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
@@ -109,6 +135,12 @@ public final class Reviews {
         /** The refund succeeded, and a second provider refund under its key succeeded too. */
         public static final String PAID_TWICE = new VerifyDecision.PaidTwice().word();
 
+        /** The refund was paid another way, and its provider has since reported a success. */
+        public static final String PAID_BOTH_WAYS = "paid_both_ways";
+
+        /** An operator has recorded that a closed refund was paid another way, and a second one must approve that. */
+        public static final String TRANSFER_UNAPPROVED = "transfer_unapproved";
+
         /** Evidence contradicts a closed refund, and no look-up has confirmed it. */
         public static final String LATE_EVIDENCE_UNCONFIRMED = new VerifyDecision.GivenUp().word();
     }
@@ -120,6 +152,8 @@ public final class Reviews {
                     .unionAll(succeededAfterFailed())
                     .unionAll(lastEndedAs(OpenReview.PAID_TWICE))
                     .unionAll(lastEndedAs(OpenReview.LATE_EVIDENCE_UNCONFIRMED))
+                    .unionAll(listed(DSL.inline(OpenReview.PAID_BOTH_WAYS)).where(IS_PAID_BOTH_WAYS))
+                    .unionAll(listed(DSL.inline(OpenReview.TRANSFER_UNAPPROVED)).where(HAS_UNAPPROVED_TRANSFER))
                     .asTable("reviews");
             Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
@@ -202,11 +236,25 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
+    private static Condition unapprovedTransfer() {
+        // Of the proposals of a transfer and the resolutions that were applied, the newest one is not applied.
+        Field<Boolean> waits = DSL.field(DSL.select(DSL.field(REVIEW_RESOLUTIONS.APPLIED_AT.isNull()))
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
+                .and(IS_TRANSFER.or(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()))
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(DSL.inline(1)));
+        return HAS_TRANSFER
+                .and(REFUND_JOBS.STATE.in(RefundState.FAILED.word(), RefundState.RETURNED.word()))
+                .and(waits.isTrue());
+    }
+
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {
         return value == null ? DSL.noCondition() : field.eq(value);
     }
 
-    // Four queries instead of one with OR, so that each uses its own index.
+    // Several queries instead of one with OR, so that each uses its own index.
     private static Select<
                     Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
             inReview() {

@@ -14,6 +14,7 @@ import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
@@ -87,6 +88,7 @@ public class TransitionsTest {
                 row.from() == RefundState.FAILED
                         ? confirmedAfterFailure(store.closedAsFailed())
                         : resolved(Resolution.CONFIRM_SUCCEEDED, store.inReview());
+            case PAID_ANOTHER_WAY -> PaidAnotherWayTest.paid(store, row.from());
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
     }
