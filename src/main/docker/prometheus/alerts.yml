@@ -55,6 +55,14 @@ groups:
           summary: "{{ $value }} refunds wait for a person"
           runbook: docs/runbook.md#refundreviewswaiting
 
+      - alert: RefundApprovalsWaiting
+        expr: max(refund_held{reason="approval"}) > 0
+        for: 24h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} refunds wait for an approval"
+          runbook: docs/runbook.md#refundapprovalswaiting
+
       - alert: RefundSucceededAfterFailed
         expr: max(refund_review_open{reason="succeeded_after_failed"}) > 0
         labels: {severity: ticket}

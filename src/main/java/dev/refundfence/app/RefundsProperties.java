@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param providers the providers by name
  * @param operators the accounts of the operator API; if empty, no login is possible
  * @param review the rules for reviews
+ * @param approval which of callers' refunds an operator must approve before they are sent
  * @param events the receiver of refund events
  */
 @ConfigurationProperties("refunds")
@@ -44,6 +45,7 @@ public record RefundsProperties(
         @DefaultValue Map<String, Provider> providers,
         @DefaultValue List<Operator> operators,
         @DefaultValue Review review,
+        @DefaultValue Approval approval,
         @DefaultValue Events events) {
 
     /** Gives each provider the defaults that follow from its name. */
@@ -108,9 +110,7 @@ public record RefundsProperties(
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Client {
-            limits = limits.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(
-                            limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
+            limits = byCurrency(limits);
         }
 
         /** Omits the secrets. */
@@ -228,6 +228,25 @@ public record RefundsProperties(
     public record Review(
             @DefaultValue Map<String, Long> fourEyesAbove,
             @DefaultValue("false") boolean allowPlainHttp) {}
+
+    /**
+     * Which of callers' refunds an operator must approve before they are sent.
+     *
+     * @param above the amount in minor units above which a refund needs an approval, by currency; an unlisted currency needs none
+     */
+    public record Approval(@DefaultValue Map<String, Long> above) {
+
+        /** Converts currencies to upper case, as {@link Client} does. */
+        public Approval {
+            above = byCurrency(above);
+        }
+    }
+
+    private static Map<String, Long> byCurrency(Map<String, Long> limits) {
+        return limits.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
+    }
 
     /**
      * Outgoing refund events.

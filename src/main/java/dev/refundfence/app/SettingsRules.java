@@ -71,6 +71,7 @@ final class SettingsRules {
                         currency.matches("[A-Za-z]{3}") && minor >= 0,
                         "refunds.review.four-eyes-above." + currency
                                 + " must be an ISO 4217 code and an amount in minor units of zero or more"));
+        checkApproval(faults, settings.approval());
         if (settings.events().webhook().isSet()) {
             read(
                     faults,
@@ -113,6 +114,16 @@ final class SettingsRules {
                         Money.isCurrency(currency) && minor >= 0 && minor <= Money.MAX_MINOR,
                         "refunds.clients." + scope + ".limits." + currency + " must be an ISO 4217 code and 0 to "
                                 + Money.MAX_MINOR + " minor units"));
+    }
+
+    // A misspelt currency would leave the real one without a limit.
+    private static void checkApproval(List<String> faults, RefundsProperties.Approval approval) {
+        approval.above()
+                .forEach((currency, minor) -> require(
+                        faults,
+                        Money.isCurrency(currency) && minor >= 0,
+                        "refunds.approval.above." + currency
+                                + " must be an ISO 4217 code and an amount in minor units of zero or more"));
     }
 
     private static void checkOperators(List<String> faults, List<Operator> operators) {

@@ -23,6 +23,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
@@ -69,7 +70,11 @@ class StoreConfiguration {
                 LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
             }
         });
-        return new RefundIntake(transactions, contracts(providers), new DailyLimits(limits));
+        return new RefundIntake(
+                transactions,
+                contracts(providers),
+                new DailyLimits(limits),
+                properties.approval().above());
     }
 
     @Bean
@@ -128,6 +133,11 @@ class StoreConfiguration {
     @Bean
     Resolutions resolutions(Transactions transactions, Providers providers) {
         return new Resolutions(transactions, contracts(providers));
+    }
+
+    @Bean
+    Approvals approvals(Transactions transactions) {
+        return new Approvals(transactions);
     }
 
     @Bean

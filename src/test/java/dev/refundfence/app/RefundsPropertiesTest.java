@@ -87,6 +87,8 @@ class RefundsPropertiesTest {
                 "refunds.clients.shop.requests-per-second|0",
                 "refunds.review.four-eyes-above.TWD|-1",
                 "refunds.review.four-eyes-above.dollars|1",
+                "refunds.approval.above.EUR|-1",
+                "refunds.approval.above.ERU|1",
                 "refunds.events.webhook.url|ftp://shop/hook",
                 "refunds.events.webhook.secret|too short",
             })

@@ -19,6 +19,7 @@ import dev.refundfence.store.operations.BookAuditTest;
 import dev.refundfence.store.operations.OverdueRefundsTest;
 import dev.refundfence.store.outbox.OutboxTest;
 import dev.refundfence.store.payment.DisputesTest;
+import dev.refundfence.store.review.ApprovalsTest;
 import dev.refundfence.store.review.MovedMoneyTest;
 import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.ResolutionsTest;
@@ -47,6 +48,9 @@ class StoreOnMariaDbTest {
 
     @Nested
     class Acceptance extends RefundIntakeTest {}
+
+    @Nested
+    class Approval extends ApprovalsTest {}
 
     @Nested
     class Book extends BookAuditTest {}

@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
             KeyCommand.Cancel.class,
             CallCommand.class,
             Review.class,
+            ApprovalsCommand.class,
             Orphans.class,
             Events.class,
             Reconcile.class,

@@ -281,6 +281,7 @@ final class Review implements Runnable {
                         "proposed_by",
                         "approved_by",
                         "applied_at"));
+        Cells.section(out(), "Approvals", details.path("approvals"), List.of("at", "decision", "operator", "reason"));
         JsonNode proposal = openProposal(details);
         if (proposal != null) {
             printProposal(details.path("refund"), proposal);

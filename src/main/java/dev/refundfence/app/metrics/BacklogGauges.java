@@ -72,6 +72,7 @@ class BacklogGauges {
         show("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
         show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
+        show("refund.held", rows("reason", open.held()));
         show("refund.provider.paused", rows("provider", paused(open)));
         show("refund.orphans.open", Map.of(Tags.empty(), open.orphans()));
         show("refund.events.dead", Map.of(Tags.empty(), open.deadEvents()));

@@ -90,13 +90,19 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
+                                "/operator/v1/approvals/*/*/approve",
                                 "/operator/v1/resolutions/*/approve",
                                 "/operator/v1/resolutions/approve")
                         .hasAuthority("approver")
-                        .requestMatchers(HttpMethod.POST, "/operator/v1/reviews/**", "/operator/v1/settlements/**")
+                        .requestMatchers(
+                                HttpMethod.POST,
+                                "/operator/v1/refunds",
+                                "/operator/v1/reviews/**",
+                                "/operator/v1/settlements/**")
                         .hasAuthority("reviewer")
                         .requestMatchers(
                                 HttpMethod.POST,
+                                "/operator/v1/approvals/*/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",
                                 "/operator/v1/refunds/*/*/unwedge")

@@ -41,6 +41,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import java.io.IOException;
@@ -96,6 +97,8 @@ final class ReviewApiFixture implements AutoCloseable {
         ReviewController.class,
         SettlementController.class,
         BulkController.class,
+        ApprovalsController.class,
+        ApprovalService.class,
         EventsController.class,
         ProvidersController.class,
         Problems.class
@@ -123,6 +126,9 @@ final class ReviewApiFixture implements AutoCloseable {
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
+                    beans.registerBean(Approvals.class, () -> new Approvals(transactions));
+                    beans.registerBean(
+                            RefundIntake.class, () -> new RefundIntake(transactions, ReviewApiFixture::contract));
                     beans.registerBean(RefundQueries.class, () -> refunds);
                     // Responses must not depend on Temporal.
                     beans.registerBean(
@@ -196,8 +202,8 @@ final class ReviewApiFixture implements AutoCloseable {
         return ((WebServerApplicationContext) context).getWebServer().getPort();
     }
 
-    /** Creates a refund in review whose send began two hours ago, and returns its key. */
-    String inReview(long minor, String currency) {
+    /** Registers a payment with the id {@code pay-} and the returned name. */
+    String payment(long minor, String currency) {
         String name = "r-" + NUMBER.incrementAndGet();
         new Payments(transactions)
                 .register(new Payment(
@@ -205,6 +211,12 @@ final class ReviewApiFixture implements AutoCloseable {
                         "pay-" + name,
                         new Payment.At("ledger", "default", "w/" + name),
                         new Money(minor, currency)));
+        return name;
+    }
+
+    /** Creates a refund in review whose send began two hours ago, and returns its key. */
+    String inReview(long minor, String currency) {
+        String name = payment(minor, currency);
         AcceptAnswer.Accepted accepted =
                 (AcceptAnswer.Accepted) new RefundIntake(transactions, ReviewApiFixture::contract)
                         .accept(new RefundRequest(

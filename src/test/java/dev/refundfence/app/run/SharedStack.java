@@ -58,10 +58,12 @@ final class SharedStack {
                                         "victim",
                                         "cases",
                                         "disputes",
+                                        "approvals",
                                         "thief"))
                         .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
+                        .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")

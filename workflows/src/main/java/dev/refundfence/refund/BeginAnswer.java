@@ -30,6 +30,8 @@ public sealed interface BeginAnswer {
         PAUSED,
         /** A dispute of the payment was lost after the refund was accepted. */
         DISPUTE_LOST,
+        /** The refund needs an approval, and has none for what would be sent. */
+        NOT_APPROVED,
         /** The payment is disputed. */
         DISPUTED,
         /** Money was given back in another way, and the payment no longer covers its open refunds. */

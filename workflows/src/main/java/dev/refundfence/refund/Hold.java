@@ -5,7 +5,9 @@ import java.util.Locale;
 /** Why a refund that is ready may not be sent yet. It keeps its reservation, and goes on by itself when the cause is gone. */
 public enum Hold {
     /** The payment is disputed. */
-    DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost");
+    DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
+    /** An operator must approve the refund. */
+    APPROVAL("it is sent when an operator has approved it");
 
     private final String explanation;
 

@@ -39,12 +39,17 @@ public final class Cancellations {
             if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());
             }
-            if (refund.state() != RefundState.READY || mayHaveBeenSent(refund)) {
+            if (!isCancellable(refund)) {
                 return TransactionResult.rollBack(notCancellable(refund));
             }
             Transitions.apply(refund, Cause.CANCELLED, "caller " + key.scope(), "no send was begun");
             return TransactionResult.commit(new Cancelled(refund.status()));
         });
+    }
+
+    /** Whether the refund is ready and no send can have begun. */
+    public static boolean isCancellable(LockedRefund refund) {
+        return refund.state() == RefundState.READY && !mayHaveBeenSent(refund);
     }
 
     // If commits may be lost, the next action is a send only after a look-up has found nothing.

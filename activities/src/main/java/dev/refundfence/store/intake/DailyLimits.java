@@ -6,9 +6,12 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.schema.tables.records.DailyTotalsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,20 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
 
     /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
     AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
+        return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
+    }
+
+    /** What {@link #count} would say after {@code earlier} more minor units. Changes nothing. */
+    AcceptAnswer.@Nullable Refused preview(DSLContext sql, RefundRequest request, long earlier) {
+        Money amount = request.amount();
+        return refusal(
+                request,
+                () -> earlier
+                        + amount.minor()
+                        + total(sql, request.key().scope().value(), amount.currency(), DatabaseClock.read(sql)));
+    }
+
+    private AcceptAnswer.@Nullable Refused refusal(RefundRequest request, LongSupplier totalWithIt) {
         String scope = request.key().scope().value();
         Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
         if (limits.isEmpty()) {
@@ -35,7 +52,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && add(sql, scope, amount, now) <= limit.minor()
+        return amount.minor() <= limit.minor() && totalWithIt.getAsLong() <= limit.minor()
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
@@ -55,11 +72,16 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute(
                 "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
-        return sql.fetchSingle(
+        return total(sql, scope, amount.currency(), now);
+    }
+
+    private static long total(DSLContext sql, String scope, String currency, Instant now) {
+        return sql.fetchOptional(
                         DAILY_TOTALS,
                         DAILY_TOTALS.SCOPE.eq(scope),
-                        DAILY_TOTALS.CURRENCY.eq(amount.currency()),
-                        DAILY_TOTALS.UTC_DAY.eq(today))
-                .getAcceptedMinor();
+                        DAILY_TOTALS.CURRENCY.eq(currency),
+                        DAILY_TOTALS.UTC_DAY.eq(now.truncatedTo(ChronoUnit.DAYS)))
+                .map(DailyTotalsRecord::getAcceptedMinor)
+                .orElse(0L);
     }
 }

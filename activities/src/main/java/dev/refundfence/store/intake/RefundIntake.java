@@ -25,6 +25,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
@@ -53,15 +54,30 @@ public final class RefundIntake {
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
+    private final Map<String, Long> approvalAbove;
 
     /** Without daily limits. */
     public RefundIntake(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
         this(transactions, contracts, new DailyLimits(Map.of()));
     }
 
-    /** {@code contracts}: the contract of a provider by its name; null for one that is not configured here. */
+    /** Without approvals of callers' refunds. */
     public RefundIntake(
             Transactions transactions, Function<String, @Nullable ProviderContract> contracts, DailyLimits limits) {
+        this(transactions, contracts, limits, Map.of());
+    }
+
+    /**
+     * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
+     *
+     * @param approvalAbove the minor units above which a refund needs an approval, by upper-case currency; no limit if unlisted
+     */
+    public RefundIntake(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            DailyLimits limits,
+            Map<String, Long> approvalAbove) {
+        this.approvalAbove = Map.copyOf(approvalAbove);
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
@@ -73,7 +89,12 @@ public final class RefundIntake {
      * {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(RefundRequest request) {
-        AcceptAnswer answer = storeOrReplay(request);
+        return accept(request, null);
+    }
+
+    /** As {@link #accept(RefundRequest)}. {@code operator}: who asks, so that another must approve; null if the caller asks. */
+    public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
+        AcceptAnswer answer = storeOrReplay(request, operator);
         if (answer instanceof Conflict conflict) {
             // A bug in the caller, which may ignore the result. Logged so that operators can find it.
             LOG.warn(
@@ -103,9 +124,14 @@ public final class RefundIntake {
         return refusal;
     }
 
-    private AcceptAnswer storeOrReplay(RefundRequest request) {
+    /** Starts a dry run of several requests. */
+    public IntakePreview preview() {
+        return new IntakePreview(transactions, contracts, limits);
+    }
+
+    private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
         try {
-            return storeOrRefuse(request);
+            return storeOrRefuse(request, operator);
         } catch (DuplicateKeyException taken) {
             // Insert first: two SELECT ... FOR UPDATE of a missing row deadlock.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -129,11 +155,11 @@ public final class RefundIntake {
         });
     }
 
-    private AcceptAnswer storeOrRefuse(RefundRequest request) {
+    private AcceptAnswer storeOrRefuse(RefundRequest request, @Nullable String operator) {
         try {
-            return transactions.run(sql -> store(sql, request, null));
+            return transactions.run(sql -> store(sql, request, operator, null));
         } catch (Balances.NotReservedException refused) {
-            return transactions.run(sql -> store(sql, request, refused.code));
+            return transactions.run(sql -> store(sql, request, operator, refused.code));
         }
     }
 
@@ -147,7 +173,7 @@ public final class RefundIntake {
     }
 
     private TransactionResult<AcceptAnswer> store(
-            DSLContext sql, RefundRequest request, @Nullable RefusalCode refusal) {
+            DSLContext sql, RefundRequest request, @Nullable String operator, @Nullable RefusalCode refusal) {
         Found found = PlainSql.query(
                 sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
         PaymentsRecord payment = found == null ? null : found.payment();
@@ -164,8 +190,12 @@ public final class RefundIntake {
                 found.firstAction());
         if (refusal != null) {
             row.setFailureCode(refusal.word());
+            row.setRequestedBy(operator);
             Transitions.insert(sql, row, Cause.REFUSED);
             return TransactionResult.commit(storedRefusal(refusal));
+        }
+        if (operator != null || row.getAmountMinor() > approvalAbove.getOrDefault(row.getCurrency(), Long.MAX_VALUE)) {
+            Holds.requireApproval(row, operator);
         }
         Transitions.insert(sql, row, Cause.ACCEPTED);
         Refused overLimit = limits.count(sql, request, row.getCreatedAt());
@@ -201,7 +231,7 @@ public final class RefundIntake {
         return row;
     }
 
-    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
+    static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
         if (stored == null) {
             return null;
@@ -224,7 +254,7 @@ public final class RefundIntake {
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    private static Refused storedRefusal(RefusalCode code) {
+    static Refused storedRefusal(RefusalCode code) {
         return new Refused(
                 code,
                 code == RefusalCode.PAYMENT_DISPUTED

@@ -1,6 +1,7 @@
 package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.BeginAnswer.Reason;
@@ -8,6 +9,7 @@ import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.refund.Sha256;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -15,6 +17,7 @@ import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payment;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * spares the claims that would be refused. A held refund is {@code ready} without a due time. Thread-safe.
  */
 public final class Holds {
+    /** The {@code decision} in {@code refund_approvals} that allows a send. */
+    public static final String APPROVED = "approved";
+
+    private static final Map<Reason, Hold> PASSING =
+            Map.of(Reason.DISPUTED, Hold.DISPUTED, Reason.NOT_APPROVED, Hold.APPROVAL);
+
     private final Transactions transactions;
 
     public Holds(Transactions transactions) {
@@ -39,14 +48,54 @@ public final class Holds {
         if (lostAt != null && !lostAt.isBefore(refund.row.getCreatedAt())) {
             return Reason.DISPUTE_LOST;
         }
+        if (lacksApproval(refund)) {
+            return Reason.NOT_APPROVED;
+        }
         if (history.disputed()) {
             return Reason.DISPUTED;
         }
         return history.exceeded() ? Reason.EXCEEDS_REFUNDABLE : null;
     }
 
-    /** Sets or lifts the hold of a ready refund, as its payment stands now. Returns whether the row changed. */
-    static boolean update(LockedRefund refund) {
+    /** Whether the refund needs an approval and has none for its present {@link #digest}. */
+    public static boolean lacksApproval(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        return row.getApprovalRequired()
+                && !refund.sql.fetchExists(
+                        REFUND_APPROVALS,
+                        REFUND_APPROVALS.JOB_ID.eq(row.getId()),
+                        REFUND_APPROVALS.DIGEST.eq(digest(row, refund.history().providerPaymentId())),
+                        REFUND_APPROVALS.DECISION.eq(APPROVED));
+    }
+
+    /** The SHA-256, in hexadecimal digits, of everything that the request to the provider is made from. */
+    public static String digest(RefundJobsRecord row, String providerPaymentId) {
+        // No field can contain a NUL, so different refunds give different text.
+        return Sha256.hex(String.join(
+                "\0",
+                row.getScope(),
+                row.getOperationKey(),
+                row.getPaymentId(),
+                row.getProvider(),
+                row.getProviderAccount(),
+                providerPaymentId,
+                row.getProviderKey(),
+                row.getAmountMinor().toString(),
+                row.getCurrency()));
+    }
+
+    /** Makes a row that is not stored yet wait for an approval. {@code requestedBy}: the operator who asks; null for a caller. */
+    public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
+        row.setApprovalRequired(true);
+        row.setRequestedBy(requestedBy);
+        // After lost commits a look-up comes first, and the claim after it sets the hold.
+        if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
+            set(row, Hold.APPROVAL);
+        }
+    }
+
+    /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
+    public static boolean update(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (refund.state() != RefundState.READY) {
             return false;
@@ -77,7 +126,8 @@ public final class Holds {
         if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
             return null;
         }
-        Hold hold = refusal(refund) == Reason.DISPUTED ? Hold.DISPUTED : null;
+        Reason reason = refusal(refund);
+        Hold hold = reason == null ? null : PASSING.get(reason);
         return hold == null || refund.history().facts(refund.row).openSends().isEmpty() ? hold : null;
     }
 

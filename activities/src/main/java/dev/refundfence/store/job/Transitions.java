@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ public final class Transitions {
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
-        applyEffects(sql, row, transition, "caller " + row.getScope(), row.getFailureCode(), Jobs.amount(row));
+        String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
+        applyEffects(sql, row, transition, actor, row.getFailureCode(), Jobs.amount(row));
     }
 
     /** Applies the transition with the ordered amount. */

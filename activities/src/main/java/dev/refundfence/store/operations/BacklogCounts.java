@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record1;
@@ -52,16 +54,23 @@ public final class BacklogCounts {
      *
      * @param jobs open refunds; for each provider that ever had one, every open state is there, with zero if need be
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
+     * @param held how many refunds are held, for every cause
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans the open orphans among the newest {@link BacklogCounts#MOST_ORPHANS} observations without a refund
      * @param deadEvents how many outgoing events were given up
      */
     public record Backlog(
-            List<Jobs> jobs, Map<String, Long> reviews, Map<String, Boolean> paused, long orphans, long deadEvents) {
+            List<Jobs> jobs,
+            Map<String, Long> reviews,
+            Map<String, Long> held,
+            Map<String, Boolean> paused,
+            long orphans,
+            long deadEvents) {
 
         public Backlog {
             jobs = List.copyOf(jobs);
             reviews = Map.copyOf(reviews);
+            held = Map.copyOf(held);
             paused = Map.copyOf(paused);
         }
 
@@ -81,7 +90,7 @@ public final class BacklogCounts {
      */
     public Backlog read() {
         return transactions.read(
-                sql -> new Backlog(jobs(sql), reviews(sql), paused(sql), orphans(sql), deadEvents(sql)));
+                sql -> new Backlog(jobs(sql), reviews(sql), held(sql), paused(sql), orphans(sql), deadEvents(sql)));
     }
 
     /**
@@ -143,6 +152,11 @@ public final class BacklogCounts {
                 .and(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
                 .fetchSingle()
                 .value1();
+    }
+
+    private static Map<String, Long> held(DSLContext sql) {
+        return Arrays.stream(Hold.values()).map(Hold::word).collect(Collectors.toMap(hold -> hold, hold ->
+                (long) sql.fetchCount(REFUND_JOBS, REFUND_JOBS.HOLD.eq(hold))));
     }
 
     private static Map<String, Boolean> paused(DSLContext sql) {

@@ -47,7 +47,8 @@ public final class Payments {
             return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
         }
 
-        static StoredPayment of(PaymentsRecord row) {
+        /** The payment and its balance as that row has them. */
+        public static StoredPayment of(PaymentsRecord row) {
             return new StoredPayment(
                     new Payment(
                             new Scope(row.getScope()),

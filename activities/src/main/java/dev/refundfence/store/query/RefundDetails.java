@@ -1,5 +1,7 @@
 package dev.refundfence.store.query;
 
+import dev.refundfence.refund.Hold;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
 import java.util.List;
@@ -13,19 +15,26 @@ import org.jspecify.annotations.Nullable;
  * @param evidence every observation, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
+ * @param hold the {@link Hold#word} of why it is held; null if it is not
+ * @param requestedBy the operator who asked for it; null if its caller did
+ * @param approvals who approved or rejected it before it was sent, oldest first
  */
 public record RefundDetails(
         Refund refund,
         List<Claim> claims,
         List<Observation> evidence,
         List<Transition> transitions,
-        List<Resolved> resolutions) {
+        List<Resolved> resolutions,
+        @Nullable String hold,
+        @Nullable String requestedBy,
+        List<Approvals.Decided> approvals) {
 
     public RefundDetails {
         claims = List.copyOf(claims);
         evidence = List.copyOf(evidence);
         transitions = List.copyOf(transitions);
         resolutions = List.copyOf(resolutions);
+        approvals = List.copyOf(approvals);
     }
 
     /**

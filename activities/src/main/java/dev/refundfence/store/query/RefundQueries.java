@@ -16,6 +16,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ public final class RefundQueries {
     public @Nullable RefundDetails details(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord refund = Jobs.find(sql, key);
-            return refund == null ? null : details(sql, refund.getId());
+            return refund == null ? null : details(sql, refund);
         });
     }
 
@@ -171,7 +172,8 @@ public final class RefundQueries {
         return page.before() == null ? which : which.and(REFUND_JOBS.ID.lt(page.before()));
     }
 
-    private static RefundDetails details(DSLContext sql, long jobId) {
+    private static RefundDetails details(DSLContext sql, RefundJobsRecord row) {
+        long jobId = row.getId();
         return new RefundDetails(
                 sql.select(REFUND)
                         .from(REFUND_JOBS)
@@ -180,7 +182,10 @@ public final class RefundQueries {
                 claims(sql, jobId),
                 evidence(sql, jobId),
                 transitions(sql, jobId),
-                resolutions(sql, jobId));
+                resolutions(sql, jobId),
+                row.getHold(),
+                row.getRequestedBy(),
+                Approvals.decisions(sql, jobId));
     }
 
     private static List<RefundDetails.Claim> claims(DSLContext sql, long jobId) {

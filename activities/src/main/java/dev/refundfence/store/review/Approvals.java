@@ -1,0 +1,202 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Hold;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.Transitions;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records operators' approvals and rejections of refunds that are not sent yet (docs/approvals.md). Roles are left to the
+ * API, except that operators cannot approve what they asked for. Each decision is idempotent, also after a
+ * {@link CommitUnknownException}. Thread-safe.
+ */
+public final class Approvals {
+    /** The decision, and the refund's {@code failure_code}, after a rejection. */
+    public static final String REJECTED = "rejected";
+
+    private final Transactions transactions;
+
+    public Approvals(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * A refund that awaits its approval, as it would be sent.
+     *
+     * @param id the refund's row
+     * @param reason the free text of whoever asked; null if none
+     * @param requestedBy the operator who asked; null if its caller did
+     * @param since when it was accepted, by the database's clock
+     * @param digest covers what would be sent; a decision must repeat it
+     */
+    public record Waiting(
+            long id,
+            String scope,
+            String operationKey,
+            String paymentId,
+            String provider,
+            String providerAccount,
+            String providerPaymentId,
+            long amountMinor,
+            String currency,
+            @Nullable String reason,
+            @Nullable String requestedBy,
+            Instant since,
+            String digest) {
+
+        static Waiting of(RefundJobsRecord row, String providerPaymentId) {
+            return new Waiting(
+                    row.getId(),
+                    row.getScope(),
+                    row.getOperationKey(),
+                    row.getPaymentId(),
+                    row.getProvider(),
+                    row.getProviderAccount(),
+                    providerPaymentId,
+                    row.getAmountMinor(),
+                    row.getCurrency(),
+                    row.getReason(),
+                    row.getRequestedBy(),
+                    row.getCreatedAt(),
+                    Holds.digest(row, providerPaymentId));
+        }
+    }
+
+    /** A row of {@code refund_approvals}. {@code decision}: {@code approved} or {@code rejected}; only a rejection has a reason. */
+    public record Decided(
+            String decision, String operator, @Nullable String reason, String digest, Instant at) {}
+
+    /** The result of a decision. */
+    public enum Answer {
+        /** Recorded now. */
+        APPLIED,
+        /** The same decision was recorded before, by any operator. Nothing was done. */
+        ALREADY_APPLIED,
+        /** There is no such refund. */
+        NOT_FOUND,
+        /** The refund is not what the digest covers. */
+        CHANGED,
+        /** The refund needs no approval, has ended, or was decided the other way. */
+        NOT_WAITING,
+        /** The approver asked for this refund. */
+        OWN_REQUEST,
+        /** It cannot be rejected now: it is being looked up, or may have been sent. */
+        IN_PROGRESS
+    }
+
+    /** A page of the refunds that are held for an approval, the oldest first. {@code after}: the last id of the page before, or 0. */
+    public List<Waiting> waiting(long after, int limit) {
+        return held(REFUND_JOBS.ID.gt(after), limit);
+    }
+
+    /** Null unless that refund is held for an approval. */
+    public @Nullable Waiting waiting(RefundKey key) {
+        return held(Jobs.is(key), 1).stream().findAny().orElse(null);
+    }
+
+    private List<Waiting> held(Condition which, int limit) {
+        return transactions.read(sql -> sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID)
+                .from(REFUND_JOBS)
+                .join(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()), which)
+                .orderBy(REFUND_JOBS.ID)
+                .limit(limit)
+                .fetch(Records.mapping(Waiting::of)));
+    }
+
+    /** A refund's decisions, the oldest first, in the caller's transaction. */
+    public static List<Decided> decisions(DSLContext sql, long jobId) {
+        return sql.select(
+                        REFUND_APPROVALS.DECISION,
+                        REFUND_APPROVALS.OPERATOR,
+                        REFUND_APPROVALS.REASON,
+                        REFUND_APPROVALS.DIGEST,
+                        REFUND_APPROVALS.AT)
+                .from(REFUND_APPROVALS)
+                .where(REFUND_APPROVALS.JOB_ID.eq(jobId))
+                .orderBy(REFUND_APPROVALS.ID)
+                .fetch(Records.mapping(Decided::new));
+    }
+
+    /** Allows the send that {@code digest} covers. The refund's workflow should be woken afterwards. */
+    public Answer approve(RefundKey key, String digest, String operator) {
+        return decide(key, digest, Holds.APPROVED, refund -> {
+            if (operator.equalsIgnoreCase(refund.row.getRequestedBy())) {
+                return Answer.OWN_REQUEST;
+            }
+            insert(refund, new Decided(Holds.APPROVED, operator, null, digest, refund.now()));
+            Holds.update(refund);
+            return Answer.APPLIED;
+        });
+    }
+
+    /** Cancels the refund, which frees its amount. {@code reason}: at most 500 characters. */
+    public Answer reject(RefundKey key, String digest, String reason, String operator) {
+        return decide(key, digest, REJECTED, refund -> {
+            if (!Cancellations.isCancellable(refund)) {
+                return Answer.IN_PROGRESS;
+            }
+            insert(refund, new Decided(REJECTED, operator, reason, digest, refund.now()));
+            refund.row.setFailureCode(REJECTED);
+            Transitions.apply(refund, Cause.CANCELLED, operator, REJECTED + ": " + reason);
+            return Answer.APPLIED;
+        });
+    }
+
+    private Answer decide(RefundKey key, String digest, String decision, Function<LockedRefund, Answer> apply) {
+        return transactions.run(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null) {
+                return TransactionResult.rollBack(Answer.NOT_FOUND);
+            }
+            Answer refusal = refusal(refund, digest, decision);
+            Answer answer = refusal == null ? apply.apply(refund) : refusal;
+            return answer == Answer.APPLIED ? TransactionResult.commit(answer) : TransactionResult.rollBack(answer);
+        });
+    }
+
+    private static @Nullable Answer refusal(LockedRefund refund, String digest, String decision) {
+        RefundJobsRecord row = refund.row;
+        if (!digest.equals(Holds.digest(row, refund.history().providerPaymentId()))) {
+            return Answer.CHANGED;
+        }
+        if (decisions(refund.sql, row.getId()).stream()
+                .anyMatch(earlier ->
+                        earlier.digest().equals(digest) && earlier.decision().equals(decision))) {
+            return Answer.ALREADY_APPLIED;
+        }
+        return refund.state().isClosed() || !Holds.lacksApproval(refund) ? Answer.NOT_WAITING : null;
+    }
+
+    private static void insert(LockedRefund refund, Decided decided) {
+        refund.sql
+                .insertInto(REFUND_APPROVALS)
+                .set(REFUND_APPROVALS.JOB_ID, refund.row.getId())
+                .set(REFUND_APPROVALS.DECISION, decided.decision())
+                .set(REFUND_APPROVALS.DIGEST, decided.digest())
+                .set(REFUND_APPROVALS.OPERATOR, decided.operator())
+                .set(REFUND_APPROVALS.REASON, decided.reason())
+                .set(REFUND_APPROVALS.AT, decided.at())
+                .execute();
+    }
+}

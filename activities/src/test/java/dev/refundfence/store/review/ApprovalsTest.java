@@ -1,0 +1,200 @@
+package dev.refundfence.store.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.IntakePreview;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Approvals.Answer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+public class ApprovalsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final RefundIntake intake = new RefundIntake(
+            store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
+    private final Approvals approvals = new Approvals(store.transactions);
+    private final long job = accepted(new Money(1_500, "EUR"), "ann");
+    private final RefundKey key = store.rows.key(job);
+    private final String digest = approvals.waiting(key).digest();
+
+    @ParameterizedTest
+    @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "9000, USD, , CLAIMED", "1, USD, ann, HELD"})
+    void refund_waits_above_the_limit_of_its_currency_and_if_an_operator_asked(
+            long minor, String currency, String operator, Result result) {
+        assertThat(store.claim(accepted(new Money(minor, currency), operator)).result())
+                .isEqualTo(result);
+    }
+
+    @Test
+    void waiting_refund_is_listed_and_counted_and_not_overdue() {
+        assertThat(approvals.waiting(0, 10))
+                .extracting(Approvals.Waiting::requestedBy)
+                .containsExactly("ann");
+        assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
+        assertThat(new OverdueRefunds(store.transactions, StoreFixture::account).overdue(10, Duration.ZERO))
+                .isEmpty();
+    }
+
+    @Test
+    void another_operator_approves_it_once_and_a_replay_does_nothing() {
+        assertThat(approvals.approve(key, digest, "ANN")).isEqualTo(Answer.OWN_REQUEST);
+        assertThat(approvals.approve(key, "0".repeat(64), "bob")).isEqualTo(Answer.CHANGED);
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
+        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
+
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed", "completed");
+        assertThatThrownBy(() -> store.rows.execute("UPDATE refund_approvals SET operator = 'eve'"))
+                .hasStackTraceContaining("denied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_jobs SET amount_minor = 9000",
+                "UPDATE refund_jobs SET currency = 'USD'",
+                "UPDATE refund_jobs SET provider_key = 'another'",
+                "UPDATE payments SET provider_payment_id = 'another'"
+            })
+    void change_voids_the_approval(String change) {
+        approvals.approve(key, digest, "bob");
+
+        store.asOwner(change);
+
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.CHANGED);
+        assertThat(approvals.approve(key, approvals.waiting(key).digest(), "bob"))
+                .isEqualTo(Answer.APPLIED);
+    }
+
+    @Test
+    void change_after_the_claim_begins_no_send() {
+        approvals.approve(key, digest, "bob");
+        Fence fence = store.claimed(job);
+
+        store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
+
+        assertThat(store.begin(fence, NextAction.SEND))
+                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.NOT_APPROVED));
+    }
+
+    @Test
+    void approval_does_not_lift_the_hold_of_a_dispute() {
+        store.rows.dispute(store.rows.job(job).getPaymentId());
+
+        approvals.approve(key, digest, "bob");
+
+        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+    }
+
+    @Test
+    void rejection_frees_the_amount_and_is_final() {
+        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.APPLIED);
+
+        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.NOT_WAITING);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.cancelled");
+        assertThat(store.rows.lastEvent(job)).contains("rejected").doesNotContain("wrong order");
+    }
+
+    @Test
+    void refund_that_may_have_been_paid_cannot_be_rejected() {
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), true);
+
+        assertThat(approvals.reject(key, digest, "wrong order", "bob")).isEqualTo(Answer.IN_PROGRESS);
+    }
+
+    @Test
+    void of_an_approval_and_a_rejection_at_once_one_counts() {
+        assertThat(Together.run(List.of(
+                        Together.call(() -> approvals.approve(key, digest, "bob")),
+                        Together.call(() -> approvals.reject(key, digest, "no", "eve")))))
+                .containsExactlyInAnyOrder(Answer.APPLIED, Answer.NOT_WAITING);
+    }
+
+    @Test
+    void caller_can_cancel_meanwhile() {
+        assertThat(store.cancels.cancel(key)).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.NOT_WAITING);
+    }
+
+    @Test
+    void preview_stores_nothing_and_answers_as_the_intake_does() {
+        RefundIntake limited = new RefundIntake(
+                store.transactions, StoreFixture::contract, new DailyLimits(Map.of("shop", Map.of("EUR", 12_000L))));
+        String first = store.payment();
+        String second = store.payment();
+        String disputed = store.payment();
+        store.rows.dispute(disputed);
+        RefundRequest stored = StoreFixture.request(second, 1_000);
+        limited.accept(stored);
+        List<RefundRequest> requests = List.of(
+                stored,
+                StoreFixture.request(first, 6_000),
+                StoreFixture.request(first, 4_001),
+                StoreFixture.request(first, 4_000),
+                StoreFixture.request(second, 1_001),
+                StoreFixture.request(disputed, 1),
+                StoreFixture.request("unknown", 1));
+        IntakePreview preview = limited.preview();
+
+        List<String> predicted =
+                requests.stream().map(request -> brief(preview.next(request))).toList();
+
+        assertThat(predicted)
+                .containsExactly(
+                        "AlreadyAccepted",
+                        "Accepted",
+                        "exceeds_refundable",
+                        "Accepted",
+                        "daily_limit_exceeded",
+                        "payment_disputed",
+                        "payment_unknown");
+        assertThat(requests.stream().map(request -> brief(limited.accept(request))))
+                .isEqualTo(predicted);
+    }
+
+    private static String brief(AcceptAnswer answer) {
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            return refused.code().word();
+        }
+        return answer == null ? "Accepted" : answer.getClass().getSimpleName();
+    }
+
+    private long accepted(Money amount, String operator) {
+        String payment = store.payment(10_000, amount.currency());
+        RefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
+        return ((AcceptAnswer.Accepted) intake.accept(request, operator))
+                .refund()
+                .jobId();
+    }
+}

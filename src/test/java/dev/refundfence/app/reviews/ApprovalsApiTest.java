@@ -1,0 +1,139 @@
+package dev.refundfence.app.reviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.reviews.Caller.Response;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ann and Bob have both roles, Rita is a reviewer and Vera a viewer. */
+@Tag("service")
+class ApprovalsApiTest {
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
+    private final String name = fixture.payment(1_000, "TWD");
+    private final String path = "/operator/v1/approvals/desk-shop/" + name;
+
+    @Test
+    void dry_run_says_what_would_be_accepted_and_why_not_and_stores_nothing() {
+        Response preview = ask(
+                "rita",
+                true,
+                line(name, 600),
+                line(name, 100),
+                line(name + "-b", 500),
+                line("no key", 1),
+                line(name + "-c", 400));
+
+        assertThat(preview.body()
+                        .path("items")
+                        .valueStream()
+                        .map(item -> item.path("status").asString() + " "
+                                + item.path("code").stringValueOpt().orElse("-")))
+                .containsExactly(
+                        "accepted -",
+                        "refused operation_key_repeated",
+                        "refused exceeds_refundable",
+                        "refused idempotency_key_invalid",
+                        "accepted -");
+        assertThat(preview.body().path("accepted_minor").toString()).isEqualTo("{\"TWD\":1000}");
+        assertThat(fixture.as("vera")
+                        .get("/operator/v1/refunds/desk-shop/" + name)
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void each_step_needs_its_role_and_the_approval_another_person() {
+        assertThat(ask("vera", false, line(name, 600)).brief()).isEqualTo("403 role_missing");
+        ask("ann", false, line(name, 600));
+        String digest = "{\"digest\":" + fixture.as("vera").get(path).body().path("digest");
+
+        assertThat(fixture.as("vera")
+                        .post(path + "/reject", digest + ",\"reason\":\"no\"}")
+                        .brief())
+                .isEqualTo("403 role_missing");
+        assertThat(fixture.as("rita")
+                        .post(path + "/reject", digest + ",\"reason\":\" \"}")
+                        .brief())
+                .isEqualTo("422 reason_missing");
+        assertThat(fixture.as("rita").post(path + "/approve", digest + "}").brief())
+                .isEqualTo("403 role_missing");
+        assertThat(fixture.as("ANN").post(path + "/approve", digest + "}").brief())
+                .isEqualTo("403 own_request");
+        assertThat(fixture.as("bob")
+                        .post(path + "/approve", "{\"digest\":\"x\"}")
+                        .brief())
+                .isEqualTo("409 approval_changed");
+        assertThat(fixture.as("bob").post(path + "/approve", digest + "}").brief())
+                .isEqualTo("200 approved");
+        assertThat(fixture.lastActor(name)).isEqualTo("ann");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"refunds\":[%s]}",
+                "{\"dry_run\":false,\"refunds\":[]}",
+                "{\"dry_run\":false,\"refunds\":[%s,null]}",
+                "{\"dry_run\":false,\"refunds\":[%s,{}]}"
+            })
+    void malformed_request_stores_nothing(String body) {
+        assertThat(fixture.as("ann")
+                        .post("/operator/v1/refunds", body.formatted(line(name, 600)))
+                        .brief())
+                .isEqualTo("400 body_invalid");
+        assertThat(fixture.as("ann").get(path).status()).isEqualTo(404);
+    }
+
+    @Test
+    void commands_ask_list_approve_and_reject(@TempDir Path home) throws IOException {
+        for (String key : new String[] {name, name + "-b"}) {
+            assertThat(fixture.command(
+                            home,
+                            "ann",
+                            "approvals",
+                            "request",
+                            key,
+                            "--scope=desk-shop",
+                            "--payment=pay-" + name,
+                            "--amount-minor=500",
+                            "--currency=TWD",
+                            "--reason=broken vase"))
+                    .contains("accepted", "exit 0");
+        }
+        assertThat(fixture.command(home, "Bob", "approvals")).contains(name + "-b");
+        String shown = fixture.command(home, "Bob", "approvals", "approve", name, "--scope=desk-shop");
+        assertThat(shown).contains("broken vase", "nothing was approved");
+
+        fixture.command(
+                home,
+                "Bob",
+                "approvals",
+                "approve",
+                name,
+                "--scope=desk-shop",
+                shown.replaceFirst("(?s).*--digest (\\w+).*", "--digest=$1"));
+        fixture.command(home, "Bob", "approvals", "reject", name + "-b", "--scope=desk-shop", "--reason=twice");
+
+        assertThat(fixture.command(home, "Bob", "review", "show", name, "--scope=desk-shop"))
+                .containsPattern("approved +Bob");
+        assertThat(fixture.state(name + "-b")).isEqualTo("cancelled");
+    }
+
+    private Response ask(String operator, boolean dryRun, String... lines) {
+        return fixture.as(operator)
+                .post(
+                        "/operator/v1/refunds",
+                        "{\"dry_run\":" + dryRun + ",\"refunds\":[" + String.join(",", lines) + "]}");
+    }
+
+    private String line(String key, long minor) {
+        return "{\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\"}"
+                .formatted(key, name, minor);
+    }
+}

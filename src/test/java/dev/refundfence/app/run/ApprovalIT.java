@@ -1,0 +1,66 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.Stack;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.workflow.contract.Cancellation;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundResult;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The shared stack needs an approval above 50.00 CHF. */
+@Tag("service")
+@Tag("shared-stack")
+class ApprovalIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final String SCOPE = "approvals";
+
+    @AutoClose
+    private final Shop shop = Shop.at(STACK, SCOPE);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+
+    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+
+    @Test
+    void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled()
+            throws TimeoutException {
+        STRIPE.capture("pi_large", 90_000, "chf");
+        shop.register("large", new Payment.At("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
+        OrdersCaller.Response overHttp =
+                caller.post("/v1/refunds", "yes", OrdersCaller.refundBody("large", 5_001, "CHF"));
+        shop.refunds().request(RefundOrder.of(SCOPE, "no", "large", 5_002, "CHF"));
+        shop.refunds().request(RefundOrder.of(SCOPE, "never-mind", "large", 5_003, "CHF"));
+        shop.refunds().request(RefundOrder.of(SCOPE, "small", "large", 5_000, "CHF"));
+        shop.awaitState("small", "succeeded");
+        assertThat(overHttp.text("pending_reason")).startsWith("held:");
+        assertThat(shop.refunds().status(SCOPE, "no").toString()).contains("held:");
+        assertThat(shop.attempts("yes")).isEmpty();
+
+        String digest =
+                refunds("approvals", "approve", "yes", "--scope", SCOPE).replaceFirst("(?s).*--digest (\\w+).*", "$1");
+        refunds("approvals", "approve", "yes", "--scope", SCOPE, "--digest", digest);
+        refunds("approvals", "reject", "no", "--scope", SCOPE, "--reason", "the goods did not come back");
+
+        assertThat(shop.refunds().cancel(SCOPE, "never-mind")).isInstanceOf(Cancellation.Cancelled.class);
+        assertThat(shop.refunds().await(SCOPE, "no", Duration.ofMinutes(1)))
+                .isEqualTo(new RefundResult("cancelled", null, "rejected"));
+        shop.awaitState("yes", "succeeded");
+        assertThat(STRIPE.moved("pi_large")).containsExactly(5_000L, 5_001L);
+        assertThat(shop.differences()).isEmpty();
+    }
+}
