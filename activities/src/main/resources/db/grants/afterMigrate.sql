@@ -7,6 +7,9 @@ GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at) ON `${schema}`.settlement_files TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO ${accounts};

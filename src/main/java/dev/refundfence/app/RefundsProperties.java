@@ -1,5 +1,6 @@
 package dev.refundfence.app;
 
+import dev.refundfence.app.settlement.SettlementFormat;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.signature.WebhookSecret;
@@ -137,6 +138,9 @@ public record RefundsProperties(
      * @param connectTimeout the connect time-out; null for the contract's
      * @param readTimeout the time-out for one complete reply; null for the contract's
      * @param callsPerSecond the rate limit for sends and look-ups together; null for the contract's
+     * @param settlementFormat the report that {@code ./refunds reconcile} takes besides the plain form; null for the
+     *     adapter's own
+     * @param settlementDelay how long after its booking a refund may be in no settlement file before it is missing
      * @param contract overrides for the provider's contract
      */
     public record Provider(
@@ -152,6 +156,8 @@ public record RefundsProperties(
             @Nullable Duration connectTimeout,
             @Nullable Duration readTimeout,
             @Nullable Double callsPerSecond,
+            @Nullable SettlementFormat settlementFormat,
+            @DefaultValue("7d") Duration settlementDelay,
             @DefaultValue ContractSettings contract) {
 
         /** For a provider that has no accounts. */
@@ -173,6 +179,8 @@ public record RefundsProperties(
                     connectTimeout,
                     readTimeout,
                     callsPerSecond,
+                    settlementFormat,
+                    settlementDelay,
                     contract);
         }
 

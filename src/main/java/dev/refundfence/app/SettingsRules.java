@@ -200,6 +200,10 @@ final class SettingsRules {
                     faults,
                     provider.callsPerSecond() == null || provider.callsPerSecond() > 0,
                     key + ".calls-per-second must be more than zero");
+            require(
+                    faults,
+                    !provider.settlementDelay().isNegative(),
+                    key + ".settlement-delay must not be negative, for example 7d");
             Duration connect = provider.connectTimeoutOr(adapter.contract());
             Duration read = provider.readTimeoutOr(adapter.contract());
             checkTimeouts(connect, read);

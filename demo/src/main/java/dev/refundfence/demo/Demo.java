@@ -4,6 +4,7 @@ import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -56,6 +57,8 @@ public final class Demo {
                     "took %d s%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
             if (options.keep()) {
+                // So that commands find this stack.
+                StackState.ofThisProcess(stack.addresses()).save(folder);
                 keep(stack);
             }
         }

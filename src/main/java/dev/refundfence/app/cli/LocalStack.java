@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.store.database.DatabaseLogin;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -8,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * Reads the address and the logins of a stack that {@code ./refunds up} started, so that commands need no configuration on a developer's
@@ -44,8 +48,18 @@ public final class LocalStack {
         return home().resolve(".cache/stack");
     }
 
-    /** Empty unless the process that owns the stack in this folder is alive. */
+    /** The running stack of this folder, else the newest that {@code ./refunds demo --keep} runs next to it; empty if neither. */
     static Optional<LocalStack> running(Path folder) {
+        File[] demos = Objects.requireNonNullElse(
+                folder.resolveSibling("demo").toFile().listFiles(File::isDirectory), new File[0]);
+        return Stream.concat(
+                        Stream.of(folder), Stream.of(demos).map(File::toPath).sorted(Comparator.reverseOrder()))
+                .flatMap(candidate -> owned(candidate).stream())
+                .findFirst();
+    }
+
+    /** Empty unless the process that owns the stack in this folder is alive. */
+    private static Optional<LocalStack> owned(Path folder) {
         Properties state = new Properties();
         try {
             state.load(new StringReader(read(folder.resolve("stack.properties"))));

@@ -2,8 +2,11 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.Connection;
+import dev.refundfence.app.cli.call.Reply;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,8 +17,10 @@ final class OperatorClient {
     private static final String BASE_PATH = "/operator/v1";
 
     private final Connection connection;
+    private final OperatorLogin login;
 
     OperatorClient(OperatorLogin login) {
+        this.login = login;
         connection = new Connection(
                 login.url(),
                 new BasicAuthenticationInterceptor(login.name(), login.password(), StandardCharsets.UTF_8));
@@ -35,6 +40,24 @@ final class OperatorClient {
 
     JsonNode put(String path, Map<String, Object> body) {
         return send("PUT", path, body);
+    }
+
+    /** Posts a CSV file of any size. */
+    Reply upload(String path, Path csv) {
+        return connection.sendSlowly(new Call("POST", BASE_PATH + path, null, ""), csv, this::logIn);
+    }
+
+    /** For a response that takes minutes to make. */
+    Reply getSlowly(String path) {
+        return connection.sendSlowly(Call.get(BASE_PATH + path), null, this::logIn);
+    }
+
+    JsonNode successOf(Reply reply) {
+        return connection.requireSuccess(reply).json();
+    }
+
+    private void logIn(HttpHeaders headers) {
+        headers.setBasicAuth(login.name(), login.password(), StandardCharsets.UTF_8);
     }
 
     private JsonNode send(String method, String path, Map<String, Object> body) {

@@ -1,22 +1,20 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.submit.Bar;
+import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.InputFile;
-import dev.refundfence.app.files.Columns;
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.app.files.LineFaults;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.app.settlement.SettlementProblem;
+import dev.refundfence.store.settlement.SettlementFile;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -24,24 +22,26 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Imports a provider's settlement file as evidence. Importing the same file again changes nothing. */
+/** Brings a settlement file to the application and prints its statement. Progress goes to standard error. */
 @Command(
         name = "reconcile",
         mixinStandardHelpOptions = true,
         description = {
-            "Imports a settlement file. Each line is stored as a hint, which a look-up confirms. Lines that match",
-            "none of our refunds are listed by ./refunds orphans. Safe to repeat."
+            "Compares a provider's settlement file with the books, and prints the totals and every difference.",
+            "Safe to repeat: the same file changes nothing and gives the current statement."
         },
         footer = {
-            "CSV with a header: provider_refund_id,amount_minor,currency,status and optionally provider_key (the key that we sent).",
-            "status is succeeded, failed or returned. All lines are checked before the first is sent."
+            "Takes the reports of Stripe, Adyen and PayPal as they are downloaded, and CSV with the header",
+            "provider_refund_id,amount_minor,currency,status. See docs/closing-the-day.md.",
+            "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is refused and nothing was stored."
         })
 final class Reconcile implements Callable<Integer> {
 
-    // This many lines of maximum length fit into one request.
-    private static final int BATCH = 50;
-    private static final Columns COLUMNS =
-            new Columns(List.of("provider_refund_id", "amount_minor", "currency", "status"), List.of("provider_key"));
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int POLLS_PER_LINE = 5;
+
+    // Smaller files need no word of progress.
+    private static final long MANY_LINES = 10_000;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Set by picocli.
@@ -51,118 +51,133 @@ final class Reconcile implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String provider;
 
-    @Parameters(index = "1", paramLabel = "SETTLEMENT.csv", description = "The file; - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file; - for standard input.")
     @SuppressWarnings("NullAway.Init") // Set by picocli.
     private String file;
 
-    @Option(names = "--json", description = "Print only the totals, as JSON.")
+    @Option(names = "--since", paramLabel = "DAY", description = "Compare from this day on (2026-12-24, UTC).")
+    private @Nullable String since;
+
+    @Option(names = "--json", description = "Print the statement as JSON.")
     private boolean json;
 
-    private long stored;
-    private long seenBefore;
-    private long unmatched;
+    @Option(names = "--force", description = "Take a file that seems to be cut off or of another account.")
+    private boolean force;
+
+    @Option(
+            names = "--explain",
+            paramLabel = "REFUND_ID",
+            description = "Close this refund's open difference; may be repeated. Books nothing.")
+    private List<String> explained = new ArrayList<>();
+
+    @Option(names = "--reason", description = "With --explain: what you found out.")
+    private @Nullable String reason;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if (explained.isEmpty() != (reason == null)) {
+            throw new IllegalArgumentException("--explain and --reason go together");
+        }
         InputFile input = InputFile.of(file, System.in);
-        sendAll(input, check(input));
-        PrintWriter out = spec.commandLine().getOut();
-        out.printf(
-                Locale.ROOT,
-                json
-                        ? "{\"stored\":%d,\"seen_before\":%d,\"unmatched\":%d}%n"
-                        : "  stored %d, seen before %d, of no refund of ours %d%n",
-                stored,
-                seenBefore,
-                unmatched);
-        out.flush();
-        return ExitStatus.DONE;
-    }
-
-    private void sendAll(InputFile input, long lines) throws IOException {
+        boolean isLarge = input.fingerprint().lineEnds() > MANY_LINES;
         OperatorClient api = OperatorClient.ofEnvironment();
-        List<Map<String, Object>> batch = new ArrayList<>();
-        try (CsvFile csv = input.csv();
-                Bar bar = json ? null : new Bar("settlement lines", lines)) {
-            for (long position = 1; position <= lines; position++) {
-                CsvRow row = csv.next();
-                if (row == null || !input.isUnchanged()) {
-                    throw new IllegalArgumentException(
-                            file + " was changed while it was being sent; run the same command again");
-                }
-                batch.add(fields(parse(row, position)));
-                if (batch.size() == BATCH || position == lines) {
-                    send(api, input.fingerprint().sha256(), batch);
-                    batch.clear();
-                }
-                if (bar != null) {
-                    bar.step();
-                }
+        if (isLarge) {
+            // A refusal that comes while a large body is being sent would be lost.
+            api.get("/providers/" + Call.part(provider));
+            say("checking " + input.fingerprint().lineEnds() + " lines");
+        }
+        String path = await(api, bring(api, input));
+        if (isLarge) {
+            say("making the statement");
+        }
+        JsonNode statement = statement(api, path);
+        if (reason != null) {
+            explain(api, path, statement, reason);
+            statement = statement(api, path);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            out.println(statement);
+        } else {
+            new StatementText(out, statement).print();
+        }
+        out.flush();
+        return statement.path("open").asLong() == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
+    }
+
+    private JsonNode bring(OperatorClient api, InputFile input) {
+        String name = file.equals("-") ? "standard input" : "" + Path.of(file).getFileName();
+        return checked(
+                api,
+                api.upload(
+                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", name),
+                        input.path()));
+    }
+
+    private JsonNode statement(OperatorClient api, String path) {
+        return checked(api, api.getSlowly(path + "/statement" + (since == null ? "" : "?since=" + Call.part(since))));
+    }
+
+    /** Wrong input must not have the exit status of an open difference. */
+    private static JsonNode checked(OperatorClient api, Reply reply) {
+        if (reply.code().equals(SettlementProblem.FILE_DOUBTFUL.word())) {
+            throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
+        }
+        if (List.of(400, 404, 413, 422).contains(reply.status())
+                && !reply.code().isEmpty()) {
+            throw new IllegalArgumentException(reply.detail());
+        }
+        return api.successOf(reply);
+    }
+
+    /** Returns the file's path in the API once it has a statement. */
+    private String await(OperatorClient api, JsonNode brought) throws InterruptedException {
+        String path = "/settlements/" + brought.path("id").asLong();
+        JsonNode now = brought;
+        for (int polls = 0; !now.path("state").asString().equals(SettlementFile.DONE); polls++) {
+            if (now.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
+                throw new RefusedException(
+                        "the application stopped storing the file, and none of it counts; run the same command again");
             }
-        }
-    }
-
-    private void send(OperatorClient api, String hash, List<Map<String, Object>> batch) {
-        JsonNode taken = api.post(
-                "/settlements/" + Call.part(provider), Map.of("file_sha256", hash, "lines", List.copyOf(batch)));
-        stored += taken.path("stored").asLong();
-        seenBefore += taken.path("seen_before").asLong();
-        unmatched += taken.path("unmatched").asLong();
-    }
-
-    /** Returns the number of lines. Refuses the whole file if any line is invalid. */
-    private long check(InputFile input) throws IOException {
-        long lines = 0;
-        LineFaults faults = new LineFaults();
-        try (CsvFile csv = input.csv()) {
-            checkHeader(csv.header());
-            for (CsvRow row = csv.next(); row != null; row = csv.next()) {
-                try {
-                    parse(row, ++lines);
-                } catch (IllegalArgumentException wrong) {
-                    faults.add(row.number(), "" + wrong.getMessage());
-                }
+            if (polls % POLLS_PER_LINE == 0) {
+                say(now.path("state").asString() + ": " + now.path("lines_done").asLong() + " of "
+                        + now.path("content").path("refund_lines").asLong() + " refund lines");
             }
+            Thread.sleep(POLL_INTERVAL);
+            now = api.get(path);
         }
-        if (faults.count() > 0) {
-            throw new IllegalArgumentException("nothing was stored, because " + faults.count() + " of " + lines
-                    + " lines are wrong:\n  " + String.join("\n  ", faults.first()));
-        }
-        if (lines == 0) {
-            throw new IllegalArgumentException(file + " has no lines below its header");
-        }
-        return lines;
+        return path;
     }
 
-    private static void checkHeader(List<String> header) {
-        List<String> faults = COLUMNS.faults(header);
-        if (!faults.isEmpty()) {
-            throw new IllegalArgumentException(
-                    String.join("; ", faults) + ". The header must be " + COLUMNS
-                            + "\nA provider's own report must be converted first; for Stripe see docs/providers/stripe.md#settlement-files");
+    private void explain(OperatorClient api, String path, JsonNode statement, String why) {
+        List<Map<String, Object>> explanations = new ArrayList<>();
+        for (String id : explained) {
+            List<JsonNode> found = statement
+                    .path("differences")
+                    .valueStream()
+                    .filter(difference ->
+                            difference.path("provider_refund_id").asString().equals(id))
+                    .toList();
+            if (found.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the statement lists no difference of " + id + "; nothing was explained");
+            }
+            found.stream()
+                    .filter(difference -> difference.path("open").asBoolean())
+                    .forEach(difference -> explanations.add(Map.of(
+                            "provider_refund_id",
+                            id,
+                            "name",
+                            difference.path("name").asString(),
+                            "reason",
+                            why)));
         }
+        explanations.forEach(explanation -> api.post(path + "/explanations", explanation));
     }
 
-    /** {@code position} counts non-empty rows. Together with the file's hash it identifies a line across imports. */
-    private static SettlementLine parse(CsvRow row, long position) {
-        return new SettlementLine(
-                position,
-                row.optional("provider_key"),
-                row.text("provider_refund_id"),
-                new Money(row.whole("amount_minor"), row.text("currency")),
-                SettlementLine.Status.of(row.text("status")));
-    }
-
-    private static Map<String, Object> fields(SettlementLine line) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("line", line.line());
-        fields.put("provider_refund_id", line.providerRefundId());
-        fields.put("amount_minor", line.amount().minor());
-        fields.put("currency", line.amount().currency());
-        fields.put("status", line.status().word());
-        if (line.providerKey() != null) {
-            fields.put("provider_key", line.providerKey());
-        }
-        return fields;
+    private void say(String progress) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(Cells.clean(progress));
+        err.flush();
     }
 }

@@ -21,7 +21,7 @@ public final class CsvFile implements Closeable {
     private final char delimiter;
     private final CSVParser parser;
     private final Iterator<CSVRecord> records;
-    private final List<String> header;
+    private List<String> header;
     private boolean broken;
 
     /** Reads the header from {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is none. */
@@ -52,6 +52,15 @@ public final class CsvFile implements Closeable {
         if (names.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new IOException(TextFiles.WRONG_ENCODING);
         }
+        return lowerCase(names);
+    }
+
+    /** Reads the following rows by the names in this one, for a file whose header is not its first row. */
+    public void useAsHeader(CsvRow row) {
+        header = lowerCase(row.cells());
+    }
+
+    private static List<String> lowerCase(List<String> names) {
         return names.stream().map(name -> name.strip().toLowerCase(Locale.ROOT)).toList();
     }
 
@@ -68,10 +77,10 @@ public final class CsvFile implements Closeable {
             for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
                 fields.put(header.get(i), cells.get(i).strip());
             }
-            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), fields, fault(cells));
+            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), cells, fields, fault(cells));
         } catch (IOException unreadable) {
             broken = true;
-            return new CsvRow(parser.getRecordNumber() + 1, Map.of(), "" + unreadable.getMessage());
+            return new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), "" + unreadable.getMessage());
         }
     }
 
@@ -112,7 +121,8 @@ public final class CsvFile implements Closeable {
 
     /** Two unclosed quotes in two rows form one valid CSV field, which would swallow the second row. */
     private boolean holdsRow(String cell) {
-        return cell.lines().count() > 1
+        return (cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
+                && cell.lines().count() > 1
                 && cell.lines()
                         .anyMatch(
                                 line -> line.chars().filter(c -> c == delimiter).count() >= header().size() - 1);

@@ -1,5 +1,6 @@
 package dev.refundfence.app.files;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -7,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 public final class CsvRow {
 
     private final long number;
+    private final List<String> cells;
     private final Map<String, String> fields;
     private final @Nullable String fault;
 
-    CsvRow(long number, Map<String, String> fields, @Nullable String fault) {
+    CsvRow(long number, List<String> cells, Map<String, String> fields, @Nullable String fault) {
+        this.cells = cells;
         this.number = number;
         this.fields = fields;
         this.fault = fault;
@@ -19,6 +22,18 @@ public final class CsvRow {
     /** The row number as in a spreadsheet: from 1, counting the header and empty rows. */
     public long number() {
         return number;
+    }
+
+    /** Returns a cell by its position from 0, even if the row does not fit the header; empty beyond its end. */
+    public String cell(int position) {
+        if (cells.isEmpty()) {
+            throw new IllegalArgumentException(fault);
+        }
+        return position < cells.size() ? cells.get(position).strip() : "";
+    }
+
+    List<String> cells() {
+        return cells;
     }
 
     /** Returns the field; empty if the column is missing. */

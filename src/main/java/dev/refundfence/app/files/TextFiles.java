@@ -25,7 +25,12 @@ public final class TextFiles {
      * Opens the text, skipping a byte order mark. Undecodable bytes are replaced, so that their line can be reported.
      */
     public static BufferedReader open(Path file) throws IOException {
-        InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
+        return open(Files.newInputStream(file));
+    }
+
+    /** Like {@link #open(Path)}. Closing the reader closes the stream. */
+    public static BufferedReader open(InputStream stream) throws IOException {
+        InputStream bytes = new BufferedInputStream(stream);
         bytes.mark(3);
         String start = HexFormat.of().formatHex(bytes.readNBytes(3));
         if (!start.equals("efbbbf")) {

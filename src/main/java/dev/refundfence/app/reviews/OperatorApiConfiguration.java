@@ -86,7 +86,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 // CSRF tokens need a session. The next two filters replace them.
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
-                .addFilterAfter(filter(RequestRules::changesAreJson), AuthorizationFilter.class)
+                .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
@@ -189,13 +189,16 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         }
 
         /**
-         * Covers browsers that send no origin: forms cannot send this media type, and cross-site scripts need a
+         * Covers browsers that send no origin: forms cannot send these media types, and cross-site scripts need a
          * preflight.
          */
-        static @Nullable Problem changesAreJson(HttpServletRequest request) {
-            return request.getMethod().equals("GET") || RequestReader.isJson(request.getContentType())
+        static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
+            boolean isFile = request.getRequestURI().matches("/operator/v1/settlements/[^/]+")
+                    && SettlementController.isCsv(request);
+            return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
                     ? null
-                    : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with("send Content-Type: application/json");
+                    : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with(
+                            "send Content-Type: application/json, or text/csv for a settlement file");
         }
 
         /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */

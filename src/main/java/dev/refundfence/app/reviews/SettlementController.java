@@ -1,134 +1,80 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.http.StrictJson;
-import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
-import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.store.settlement.SettlementFile;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * Stores the lines of a settlement file as evidence. They are only hints, because an operator uploads them, not the
- * provider. The sweep wakes the refunds that get new evidence.
- */
+/** Takes settlement files as they were downloaded, and shows their statements. */
 @RestController
+@RequestMapping(path = "/operator/v1/settlements", produces = MediaType.APPLICATION_JSON_VALUE)
 class SettlementController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SettlementController.class);
+    private final Settlements settlements;
 
-    private final EvidenceInbox inbox;
-    private final Providers providers;
-
-    SettlementController(EvidenceInbox inbox, Providers providers) {
-        this.inbox = inbox;
-        this.providers = providers;
+    SettlementController(Settlements settlements) {
+        this.settlements = settlements;
     }
 
-    /**
-     * The result of an import.
-     *
-     * @param stored new lines that match one of our refunds
-     * @param seenBefore lines that were already stored
-     * @param unmatched new lines that match none of our refunds
-     */
-    record ImportResult(int stored, int seenBefore, int unmatched) {}
+    /** {@code name}: the difference that the operator saw. */
+    record ExplanationBody(String providerRefundId, String name, String reason) {}
 
-    @PostMapping(path = "/operator/v1/settlements/{provider}", produces = MediaType.APPLICATION_JSON_VALUE)
-    String take(@PathVariable String provider, HttpServletRequest request, Principal operator) throws IOException {
-        ProviderGateway gateway = providers.find(provider);
-        if (gateway == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name");
+    @PostMapping("/{provider}")
+    ResponseEntity<String> bring(
+            @PathVariable String provider,
+            @RequestParam(defaultValue = "") String name,
+            @RequestParam(defaultValue = "false") boolean force,
+            HttpServletRequest request,
+            Principal operator)
+            throws IOException {
+        if (!isCsv(request)) {
+            throw new ProblemException(
+                    RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
         }
-        SettlementBody body = RequestReader.readBody(request, SettlementBody.class);
-        EvidenceSource source = new EvidenceSource(provider, gateway.account(), false);
-        int stored = 0;
-        int seenBefore = 0;
-        int unmatched = 0;
-        for (var line : body.read()) {
-            switch (inbox.store(source, body.hash(), line)) {
-                case InboxAnswer.Matched m -> stored++;
-                case InboxAnswer.Outside o -> stored++;
-                case InboxAnswer.SeenBefore s -> seenBefore++;
-                case InboxAnswer.Unmatched u -> unmatched++;
-            }
-        }
-        ImportResult result = new ImportResult(stored, seenBefore, unmatched);
-        LOG.info("Settlement lines of {} imported by {}: {}", provider, operator.getName(), result);
-        return OperatorJson.write(result);
+        SettlementFile file = settlements.bring(provider, request.getInputStream(), name, force, operator.getName());
+        return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
+                .body(OperatorJson.write(file));
     }
 
-    /** A batch of lines from one settlement file. */
-    record SettlementBody(
-            @Nullable String fileSha256, @Nullable List<Line> lines) {
+    static boolean isCsv(HttpServletRequest request) {
+        return String.valueOf(request.getContentType()).matches("(?i)text/csv *(;.*)?");
+    }
 
-        static final int MAX_LINES = 200;
+    @GetMapping
+    String list() {
+        return OperatorJson.write(Map.of("items", settlements.newest()));
+    }
 
-        private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+    @GetMapping("/{id}")
+    String file(@PathVariable String id) {
+        return OperatorJson.write(settlements.file(OperatorPage.number("id", id)));
+    }
 
-        /** One line of the file. {@code providerKey} is optional. */
-        record Line(
-                long line,
-                @Nullable String providerKey,
-                String providerRefundId,
-                long amountMinor,
-                String currency,
-                String status) {
+    @GetMapping("/{id}/statement")
+    String statement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
+        return OperatorJson.write(settlements.statement(OperatorPage.number("id", id), since));
+    }
 
-            SettlementLine read() {
-                if (line < 1) {
-                    throw StrictJson.invalid("line must be the line's number in the file, from 1");
-                }
-                try {
-                    return new SettlementLine(
-                            line,
-                            providerKey,
-                            providerRefundId,
-                            new Money(amountMinor, currency),
-                            SettlementLine.Status.of(status));
-                } catch (IllegalArgumentException wrong) {
-                    throw StrictJson.invalid("line " + line + ": " + wrong.getMessage());
-                }
-            }
-
-            /** Omits the content, which is untrusted. */
-            @Override
-            public String toString() {
-                return String.format(Locale.ROOT, "line %d", line);
-            }
-        }
-
-        String hash() {
-            if (fileSha256 == null || !HASH.matcher(fileSha256).matches()) {
-                throw StrictJson.invalid("file_sha256 must be the SHA-256 of the whole file, 64 digits of 0-9 a-f");
-            }
-            return fileSha256;
-        }
-
-        /** Validates all lines. One invalid line refuses the batch. */
-        List<SettlementLine> read() {
-            hash();
-            if (lines == null || lines.isEmpty() || lines.size() > MAX_LINES || lines.contains(null)) {
-                throw StrictJson.invalid("lines must be 1 to " + MAX_LINES + " lines of the file");
-            }
-            return lines.stream().map(Line::read).toList();
-        }
+    @PostMapping("/{id}/explanations")
+    String explain(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        ExplanationBody body = RequestReader.readBody(request, ExplanationBody.class);
+        settlements.explain(
+                OperatorPage.number("id", id), body.providerRefundId(), body.name(), body.reason(), operator.getName());
+        return OperatorJson.write(Map.of("status", "explained"));
     }
 }

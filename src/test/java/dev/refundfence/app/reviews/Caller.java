@@ -1,5 +1,7 @@
 package dev.refundfence.app.reviews;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -9,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,6 +39,21 @@ record Caller(int port, String operator, String secret) {
 
     Response post(String path, String body) {
         return call(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
+    }
+
+    Response upload(String path, String mediaType, String body) {
+        return call(request(path).header("Content-Type", mediaType).POST(BodyPublishers.ofString(body)));
+    }
+
+    /** Brings a settlement file, waits until it has a statement, and returns its id. */
+    long bring(String provider, String csv) {
+        Response file = upload("/operator/v1/settlements/" + provider, "text/csv", csv);
+        assertThat(file.status()).as(file.body().toString()).isIn(200, 202);
+        while (!file.body().path("state").asString().equals("done")) {
+            LockSupport.parkNanos(50_000_000);
+            file = get("/operator/v1/settlements/" + file.id());
+        }
+        return file.id();
     }
 
     Response put(String path, String body) {

@@ -7,6 +7,7 @@ import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.settlement.SettlementConfiguration;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;
@@ -29,7 +30,6 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -76,7 +76,7 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final ProviderContract CONTRACT = LEDGER.contract();
     private static ReviewApiFixture shared;
 
-    private final SchemaAccess access = DatabaseServer.shared().freshSchema();
+    final SchemaAccess access = DatabaseServer.shared().freshSchema();
     private final HikariDataSource pool;
     private final Transactions transactions;
     private final ConfigurableApplicationContext context;
@@ -96,6 +96,7 @@ final class ReviewApiFixture implements AutoCloseable {
         OperatorApiConfiguration.class,
         ReviewController.class,
         SettlementController.class,
+        SettlementConfiguration.class,
         BulkController.class,
         ApprovalsController.class,
         ApprovalService.class,
@@ -142,7 +143,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(ServerIdentity.class, () -> new ServerIdentity(transactions));
                     beans.registerBean(
                             RateLimits.class, () -> new RateLimits(Map.of("ledger", 100.0), controls, this::holds));
-                    beans.registerBean(EvidenceInbox.class, () -> new EvidenceInbox(transactions));
+                    beans.registerBean(Transactions.class, () -> transactions);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })
                 .run(settings().entrySet().stream()
@@ -157,6 +158,14 @@ final class ReviewApiFixture implements AutoCloseable {
                 Map.entry("server.forward-headers-strategy", "native"),
                 Map.entry("management.server.port", "-1"),
                 Map.entry("management.endpoint.health.validate-group-membership", "false"),
+                Map.entry("refunds.providers.ledger.account", "default"),
+                Map.entry("refunds.providers.stripe.account", "acct_1/test"),
+                Map.entry("refunds.providers.cards.type", "stripe"),
+                Map.entry("refunds.providers.cards.account", "acct_2/test"),
+                Map.entry("refunds.providers.adyen.account", "ShopEU"),
+                Map.entry("refunds.providers.adyen.settlement-format", "adyen"),
+                Map.entry("refunds.providers.paypal.account", "SHOPPAYPAL123"),
+                Map.entry("refunds.providers.paypal.settlement-format", "paypal"),
                 Map.entry("refunds.review.four-eyes-above.TWD", "1000"),
                 Map.entry("refunds.operators[0].name", "ann"),
                 Map.entry("refunds.operators[0].password", "{noop}" + SECRET),
@@ -192,6 +201,10 @@ final class ReviewApiFixture implements AutoCloseable {
         try (commands) {
             return Commands.refunds(arguments);
         }
+    }
+
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
     }
 
     Caller as(String operator) {

@@ -2,159 +2,187 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Response;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Locale;
-import java.util.UUID;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lines of a settlement file as evidence. */
+/** Bringing a settlement file: who may, what is refused, and which lines become evidence. */
 @Tag("service")
 class SettlementTest {
 
     private static final String PATH = "/operator/v1/settlements/ledger";
+    private static final String HEADER = "provider_key,provider_refund_id,amount_minor,currency,status\n";
 
-    private static ReviewApiFixture fixture;
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
 
-    @BeforeAll
-    static void open() {
-        fixture = ReviewApiFixture.shared();
-    }
+    @TempDir
+    Path home;
 
     @Test
     void line_about_our_refund_is_kept_as_a_hint_and_reopens_its_review() {
         String key = fixture.inReview(900, "TWD");
 
-        Response taken = bring(hash(), line(1, fixture.providerKey(key), 900, "succeeded"));
+        bring(line(fixture.providerKey(key), 900, "succeeded"));
 
-        assertThat(taken.body().toString()).isEqualTo("{\"stored\":1,\"seen_before\":0,\"unmatched\":0}");
         assertThat(evidence(key)).contains("\"kind\":\"settlement\"", "\"outcome\":\"succeeded\"");
         assertThat(evidence(key)).contains("\"verified\":false", "\"unread\":true");
         assertThat(fixture.state(key)).isEqualTo("ready");
     }
 
     @Test
-    void same_line_of_the_same_file_again_does_nothing_and_the_same_line_of_another_file_is_another() {
+    void same_file_again_is_the_same_file_and_the_same_line_in_another_file_is_no_new_evidence() {
         String key = fixture.inReview(900, "TWD");
-        String file = hash();
-        String line = line(1, fixture.providerKey(key), 900, "succeeded");
-        bring(file, line);
+        String line = line(fixture.providerKey(key), 900, "succeeded");
+        long first = bring(line);
+        String evidence = evidence(key);
 
-        assertThat(bring(file, line).body().toString()).contains("\"stored\":0", "\"seen_before\":1");
-        assertThat(bring(hash(), line).body().toString()).contains("\"stored\":1");
+        assertThat(bring(line)).isEqualTo(first);
+        assertThat(bring(line + "\n")).isNotEqualTo(first);
+        assertThat(evidence(key)).isEqualTo(evidence);
     }
 
     @Test
     void line_with_another_amount_is_a_mismatch_and_never_a_success() {
         String key = fixture.inReview(900, "TWD");
 
-        bring(hash(), line(1, fixture.providerKey(key), 800, "succeeded"));
+        bring(line(fixture.providerKey(key), 800, "succeeded"));
 
         assertThat(evidence(key)).contains("\"outcome\":\"mismatch\"").doesNotContain("\"outcome\":\"succeeded\"");
     }
 
     @Test
-    void unmatched_line_is_an_orphan() {
-        assertThat(bring(hash(), line(1, "nobodys-key", 900, "returned")).body().toString())
-                .contains("\"unmatched\":1");
-        assertThat(fixture.as("vera")
-                        .get("/operator/v1/orphans?limit=500")
-                        .body()
-                        .toString())
+    void unmatched_line_is_an_orphan_until_its_difference_is_explained() throws IOException {
+        Path file = file(HEADER + line("nobodys-key", 900, "returned"));
+        assertThat(reconcile(file))
+                .contains("[not_in_books]: 1, of which 1 open", "re_nobodys-key", "9.00 TWD", "exit 1");
+        assertThat(fixture.command(home, "vera", "orphans", "--json"))
                 .contains("\"kind\":\"settlement\"", "nobodys-key");
-    }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '~',
-            value = {
-                "\"line\":0|\"amount_minor\":1|\"currency\":\"TWD\"|\"status\":\"failed\"",
-                "\"line\":1|\"amount_minor\":0|\"currency\":\"TWD\"|\"status\":\"failed\"",
-                "\"line\":1|\"amount_minor\":1.5|\"currency\":\"TWD\"|\"status\":\"failed\"",
-                "\"line\":1|\"amount_minor\":\"1\"|\"currency\":\"TWD\"|\"status\":\"failed\"",
-                "\"line\":1|\"amount_minor\":1|\"currency\":\"twd\"|\"status\":\"failed\"",
-                "\"line\":1|\"amount_minor\":1|\"currency\":\"TWD\"|\"status\":\"done\"",
-                "\"line\":1|\"amount_minor\":1|\"currency\":\"TWD\"|\"status\":null",
-            })
-    void one_bad_line_refuses_all_and_nothing_is_stored(String line, String amount, String currency, String status) {
-        String good = line(7, "never-stored-" + UUID.randomUUID(), 900, "failed");
-        String bad = "{\"provider_refund_id\":\"re_1\"," + String.join(",", line, amount, currency, status) + "}";
-
-        assertThat(bring(hash(), good + "," + bad).brief()).isEqualTo("400 body_invalid");
-        assertThat(fixture.as("vera")
-                        .get("/operator/v1/orphans?limit=500")
-                        .body()
-                        .toString())
-                .doesNotContain("never-stored-");
+        assertThat(reconcile(file, "--explain", "re_typo", "--reason", "x"))
+                .contains("no difference of re_typo", "exit 2");
+        assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", " "))
+                .contains("reason must say");
+        assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", "the old system's"))
+                .contains("explained by ann", "the old system's", "Nothing is open.", "exit 0");
+        assertThat(fixture.command(home, "vera", "orphans", "--json")).doesNotContain("nobodys-key");
     }
 
     @Test
-    void file_must_be_named_by_its_hash_and_the_provider_must_be_known_and_a_viewer_brings_nothing() {
-        String line = line(1, "k", 900, "failed");
+    void provider_must_be_known_a_viewer_brings_nothing_and_a_form_cannot_bring_a_file() {
+        String file = HEADER + line("k", 900, "failed");
 
-        assertThat(bring("not a hash", line).brief()).isEqualTo("400 body_invalid");
-        assertThat(bring(hash(), "").brief()).isEqualTo("400 body_invalid");
         assertThat(fixture.as("ann")
-                        .post("/operator/v1/settlements/nobody", body(hash(), line))
+                        .upload("/operator/v1/settlements/nobody", "text/csv", file)
                         .brief())
                 .isEqualTo("404 not_found");
-        assertThat(fixture.as("vera").post(PATH, body(hash(), line)).brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("vera").upload(PATH, "text/csv", file).brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("ann").upload(PATH, "text/plain", file).brief()).isEqualTo("415 media_type_unsupported");
+        assertThat(fixture.as("ann").upload(PATH, "text/csv", "").brief()).isEqualTo("422 file_refused");
+        assertThat(fixture.as("ann").upload(PATH, "text/csv", HEADER).brief()).isEqualTo("422 file_refused");
     }
 
     @Test
-    void command_reads_a_spreadsheets_file_and_prints_json_in_any_locale(@TempDir Path home) throws IOException {
-        Path file = Files.writeString(
-                home.resolve("s.csv"),
-                "\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,failed\r\n,,,\r\n");
+    void command_reads_a_spreadsheets_file_and_prints_json_in_any_locale() throws IOException {
+        Path file =
+                file("\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,succeeded\r\n,,,\r\n");
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            assertThat(fixture.command(home, "ann", "reconcile", "ledger", file, "--json"))
-                    .isEqualTo("{\"stored\":0,\"seen_before\":0,\"unmatched\":1}\nexit 0");
+            assertThat(reconcile(file, "--json"))
+                    .contains("{\"currency\":\"EUR\",\"refunded_in_file\":{\"count\":1,\"minor\":5}")
+                    .endsWith("}\nexit 1");
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
         }
     }
 
     @Test
-    void command_names_every_wrong_line_before_it_stores_the_first(@TempDir Path home) throws IOException {
-        Path file = Files.writeString(
-                home.resolve("s.csv"),
-                "provider_refund_id,amount_minor,currency,status\n" + "re_unstored,5,EUR,failed\n".repeat(228)
-                        + "a,5,eur,failed\na,-5,EUR,failed\na b,5,EUR,failed\na,5,EUR,failed,x\n\"a");
+    void command_names_every_wrong_line_and_nothing_is_stored() throws IOException {
+        Path file = file(HEADER + lines("unstored", 228)
+                + ",a,5,eur,failed\n,a,-5,EUR,failed\n,a b,5,EUR,failed\n,a,5,EUR,failed,x\n\"a");
 
-        assertThat(fixture.command(home, "ann", "reconcile", "ledger", file))
-                .contains("line 230: currency", "line 231: amount_minor", "line 232: provider_refund_id")
-                .contains("line 233: it has 5 columns", "line 234: ", "exit 2");
-        assertThat(fixture.command(home, "ann", "orphans")).doesNotContain("re_unstored");
+        assertThat(reconcile(file))
+                .contains(
+                        "nothing was stored",
+                        "line 230: currency",
+                        "line 231: amount_minor",
+                        "line 232: provider_refund_id")
+                .contains("line 233: it has 6 columns", "line 234: ", "exit 2");
+        assertThat(stored("unstored")).isZero();
     }
 
-    private static Response bring(String hash, String lines) {
-        return fixture.as("ann").post(PATH, body(hash, lines));
+    @Test
+    void file_of_which_nothing_is_ours_is_taken_only_by_force() throws IOException {
+        Path file = file(HEADER + lines("foreign", 20));
+
+        assertThat(reconcile(file)).contains("of another account", "add --force", "exit 2");
+        assertThat(stored("foreign")).isZero();
+        assertThat(reconcile(file, "--force")).contains("[not_in_books]: 20,", "exit 1");
+        assertThat(reconcile(file)).contains("[not_in_books]: 20,");
     }
 
-    private static String body(String hash, String lines) {
-        return "{\"file_sha256\":\"" + hash + "\",\"lines\":[" + lines + "]}";
+    @Test
+    void upload_that_breaks_off_at_the_end_of_a_line_stores_nothing() throws IOException {
+        String half = HEADER + lines("killed", 3);
+        String login =
+                Base64.getEncoder().encodeToString(("ann:" + ReviewApiFixture.SECRET).getBytes(StandardCharsets.UTF_8));
+        try (Socket socket = new Socket("127.0.0.1", fixture.port())) {
+            socket.getOutputStream()
+                    .write(("POST " + PATH + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Basic "
+                                    + login + "\r\nContent-Type: text/csv\r\nContent-Length: " + 2 * half.length()
+                                    + "\r\n\r\n" + half)
+                            .getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 400");
+        }
+        assertThat(stored("killed")).isZero();
     }
 
-    private static String line(int number, String key, long minor, String status) {
-        return """
-                {"line":%d,"provider_key":"%s","provider_refund_id":"re_%s","amount_minor":%d,"currency":"TWD","status":"%s"}""".formatted(number, key, key, minor, status);
+    private long bring(String lines) {
+        return fixture.as("ann").bring("ledger", HEADER + lines);
     }
 
-    private static String hash() {
-        return (UUID.randomUUID().toString() + UUID.randomUUID()).replace("-", "");
+    private String reconcile(Path file, String... options) throws IOException {
+        Object[] arguments = Stream.concat(Stream.of("reconcile", "ledger", file), Stream.of(options))
+                .toArray();
+        return fixture.command(home, "ann", arguments);
     }
 
-    private static String evidence(String key) {
+    private Path file(String text) throws IOException {
+        return Files.writeString(home.resolve("settlement.csv"), text);
+    }
+
+    private long stored(String prefix) {
+        return fixture.sql
+                .sql("SELECT COUNT(*) FROM settlement_lines WHERE provider_refund_id LIKE ?")
+                .param("re_" + prefix + "%")
+                .query(Long.class)
+                .single();
+    }
+
+    private static String lines(String prefix, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> line(prefix + i, 5, "succeeded"))
+                .collect(Collectors.joining());
+    }
+
+    private static String line(String key, long minor, String status) {
+        return key + ",re_" + key + "," + minor + ",TWD," + status + "\n";
+    }
+
+    private String evidence(String key) {
         return fixture.as("vera")
                 .get("/operator/v1/refunds/desk-shop/" + key)
                 .body()

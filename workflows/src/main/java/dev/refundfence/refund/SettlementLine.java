@@ -5,6 +5,7 @@ import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -19,13 +20,26 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id of the refund
  * @param amount what was refunded
  * @param status the refund's status in the file
+ * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
+ * @param entry tells one booking of this refund at the provider from another, and is the same in every report of that
+ *     booking; empty if the file has nothing of the kind
+ * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
+ * @param at when the provider booked it; null if the file does not say
  */
 public record SettlementLine(
-        long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
+        long line,
+        @Nullable String providerKey,
+        String providerRefundId,
+        Money amount,
+        Status status,
+        List<String> providerPaymentIds,
+        String entry,
+        boolean mayBeConverted,
+        @Nullable Instant at) {
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
 
-    /** Validates for both the command line and the review API. Throws an {@link IllegalArgumentException} that names the field. */
+    /** Throws an {@link IllegalArgumentException} that names the field. */
     public SettlementLine {
         if (!ID.matcher(providerRefundId).matches()) {
             throw new IllegalArgumentException(
@@ -37,6 +51,23 @@ public record SettlementLine(
         if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
             throw new IllegalArgumentException("amount_minor must be 1 to " + Money.MAX_MINOR + ", in minor units");
         }
+        providerPaymentIds = List.copyOf(providerPaymentIds);
+    }
+
+    /** A line of our own plain form. */
+    public SettlementLine(
+            long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
+        this(line, providerKey, providerRefundId, amount, status, List.of(), "", false, null);
+    }
+
+    /** Whether the amount can be compared with {@code ours}. No exchange rate is known. */
+    public boolean isComparableTo(Money ours) {
+        return !mayBeConverted || amount.currency().equals(ours.currency());
+    }
+
+    /** Whether the line shows another amount than {@code ours}. */
+    public boolean differsFrom(Money ours) {
+        return isComparableTo(ours) && !amount.equals(ours);
     }
 
     /** The status of a settled refund. */
@@ -69,20 +100,25 @@ public record SettlementLine(
                 new ProviderEvent.About(providerKey, providerRefundId),
                 this::meaning,
                 new Reply(status.word(), amount, "{}"),
-                new ReportedRefund(
-                        providerRefundId,
-                        List.of(),
-                        amount,
-                        status == Status.SUCCEEDED ? ReportedRefund.Status.SUCCEEDED : ReportedRefund.Status.FAILED));
+                reported());
+    }
+
+    /** This line for the case that it is about none of our refunds. */
+    public ReportedRefund reported() {
+        return new ReportedRefund(
+                providerRefundId,
+                providerPaymentIds,
+                amount,
+                status == Status.SUCCEEDED ? ReportedRefund.Status.SUCCEEDED : ReportedRefund.Status.FAILED);
     }
 
     private ProviderOutcome meaning(CallOrder order) {
-        if (!amount.equals(order.amount())) {
-            return new Mismatch("amount_minor " + amount.minor() + " " + amount.currency());
+        if (status != Status.SUCCEEDED) {
+            // Whatever its amount: a look-up decides.
+            return new Failed(providerRefundId, status.word());
         }
-        return switch (status) {
-            case SUCCEEDED -> new Succeeded(providerRefundId);
-            case FAILED, RETURNED -> new Failed(providerRefundId, status.word());
-        };
+        return differsFrom(order.amount())
+                ? new Mismatch("amount_minor " + amount.minor() + " " + amount.currency())
+                : new Succeeded(providerRefundId);
     }
 }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class ObservationLog {
 
     private static final int STATUS_WORD_LENGTH = 64;
-    // Our keys are shorter. A longer one belongs to another system and is truncated.
-    private static final int PROVIDER_KEY_LENGTH = 64;
+    /** Our keys are shorter. A longer one belongs to another system and is truncated. */
+    public static final int PROVIDER_KEY_LENGTH = 64;
+
     private static final int REFUND_ID_LENGTH = 255;
 
     private ObservationLog() {}

@@ -2,6 +2,7 @@ package dev.refundfence.store.inbox;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
@@ -12,10 +13,12 @@ import dev.refundfence.refund.Sha256;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
@@ -24,7 +27,9 @@ import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.ReportedRefunds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +42,9 @@ public final class EvidenceInbox {
 
     /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
     private static final int LONGEST_ID = 100;
+
+    // Their payments stay locked until the COMMIT, and others wait two seconds for a lock.
+    private static final int LINES_AT_ONCE = 50;
 
     private final Transactions transactions;
 
@@ -80,10 +88,63 @@ public final class EvidenceInbox {
         return store(source, "event", dedupKey(source, event.id()), event);
     }
 
-    /** Stores a line of a settlement file, as a hint. {@code fileHash}: SHA-256 of the whole file, in hexadecimal digits. */
-    public InboxAnswer store(EvidenceSource source, String fileHash, SettlementLine line) {
+    /** Stores a line of a settlement file, as a hint. What an earlier file has said is not stored again. */
+    public InboxAnswer store(EvidenceSource source, SettlementLine line) {
         EvidenceSource hinting = new EvidenceSource(source.provider(), source.account(), false);
-        return store(hinting, "settlement", "settlement/" + fileHash + "/" + line.line(), line.event());
+        return store(hinting, "settlement", dedupKey(source, line), line.event());
+    }
+
+    /** Stores lines that match none of our refunds, many with each statement; those of our payments count as made outside. Idempotent. */
+    public void storeUnmatched(EvidenceSource source, List<SettlementLine> lines) {
+        for (int from = 0; from < lines.size(); from += LINES_AT_ONCE) {
+            List<SettlementLine> part = lines.subList(from, Math.min(from + LINES_AT_ONCE, lines.size()));
+            transactions.write(sql -> insertUnmatched(sql, source, part));
+        }
+    }
+
+    private static int insertUnmatched(DSLContext sql, EvidenceSource source, List<SettlementLine> lines) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (SettlementLine line : lines) {
+            Collections.addAll(
+                    values,
+                    source.provider(),
+                    source.account(),
+                    dedupKey(source, line),
+                    Bounded.orNull(line.providerKey(), ObservationLog.PROVIDER_KEY_LENGTH),
+                    line.providerRefundId(),
+                    line.reported().outcome().word(),
+                    OutcomeColumns.detail(line.reported().outcome()),
+                    line.status().word(),
+                    line.amount().minor(),
+                    line.amount().currency());
+        }
+        String row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'settlement', FALSE, '{}', UTC_TIMESTAMP(6))";
+        int stored = PlainSql.execute(
+                sql,
+                "INSERT IGNORE INTO provider_observations (provider, provider_account, dedup_key, provider_key,"
+                        + " provider_refund_id, outcome, detail, status_word, amount_minor, currency, kind, verified,"
+                        + " payload, heard_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row)),
+                values.toArray());
+        for (int i = 0; i < stored; i++) {
+            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
+        }
+        ReportedRefunds.addAll(
+                sql,
+                source.provider(),
+                source.account(),
+                lines.stream().map(SettlementLine::reported).toList());
+        return stored;
+    }
+
+    private static String dedupKey(EvidenceSource source, SettlementLine line) {
+        return "settlement/"
+                + Sha256.hex(String.join(
+                        "\n",
+                        source.account(),
+                        line.providerRefundId(),
+                        Objects.requireNonNullElse(line.providerKey(), ""),
+                        line.status().word(),
+                        line.amount().toString()));
     }
 
     /**

@@ -81,7 +81,7 @@ class OrphanMatcherTest {
         Fence fence = store.held();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
-        new EvidenceInbox(store.transactions).store(LEDGER, "0".repeat(64), line);
+        new EvidenceInbox(store.transactions).store(LEDGER, line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);

@@ -5,8 +5,13 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
@@ -23,7 +28,10 @@ public final class Connection {
     // Longer than the server waits for a lock or a database connection.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final Duration SLOW_TIMEOUT = Duration.ofMinutes(15);
+
     private final String url;
+    private final HttpClient client;
     private final RestClient http;
 
     /**
@@ -34,10 +42,11 @@ public final class Connection {
      */
     public Connection(String url, ClientHttpRequestInterceptor credentials) {
         this.url = url;
-        JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
+        client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
-                .build());
+                .build();
+        JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(client);
         factory.setReadTimeout(READ_TIMEOUT);
         http = RestClient.builder()
                 .requestFactory(factory)
@@ -65,6 +74,32 @@ public final class Connection {
         if (!call.body().isEmpty()) {
             request.contentType(MediaType.APPLICATION_JSON).body(call.body().getBytes(StandardCharsets.UTF_8));
         }
+        return exchange(call, request);
+    }
+
+    /**
+     * Like {@link #send}, for a request that takes minutes. {@code csv} is streamed as its body; null for none. The
+     * credentials are in {@code headers}, because an interceptor would read the body into memory.
+     */
+    public Reply sendSlowly(Call call, @Nullable Path csv, Consumer<HttpHeaders> headers) {
+        JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(client);
+        factory.setReadTimeout(SLOW_TIMEOUT);
+        RestClient.RequestBodySpec request = RestClient.builder()
+                .requestFactory(factory)
+                .build()
+                .method(HttpMethod.valueOf(call.method()))
+                .uri(URI.create(url + call.path()))
+                .headers(headers);
+        if (csv != null) {
+            // With its length, so that the application can tell a connection that broke from the end of the file.
+            request.contentType(new MediaType("text", "csv"))
+                    .contentLength(csv.toFile().length())
+                    .body(into -> Files.copy(csv, into));
+        }
+        return exchange(call, request);
+    }
+
+    private Reply exchange(Call call, RestClient.RequestBodySpec request) {
         try {
             return Objects.requireNonNull(request.exchange((sent, response) -> read(response)));
         } catch (ResourceAccessException failure) {
@@ -74,7 +109,11 @@ public final class Connection {
 
     /** Like {@link #send}, but throws {@link RefusedException} unless the response is 2xx with a JSON body. */
     public Reply sendExpectingSuccess(Call call) {
-        Reply reply = send(call);
+        return requireSuccess(send(call));
+    }
+
+    /** Throws {@link RefusedException} unless the response is 2xx with a JSON body. */
+    public Reply requireSuccess(Reply reply) {
         if (reply.json().isMissingNode()) {
             throw new RefusedException(
                     url + " answered " + reply.status() + " and no JSON: is REFUNDS_URL the application's address?");

@@ -68,7 +68,8 @@ public final class InputFile {
                 : path.resolveSibling(path.getFileName() + ".results.ndjson");
     }
 
-    Path path() {
+    /** Where the bytes are. */
+    public Path path() {
         return path;
     }
 
@@ -88,11 +89,6 @@ public final class InputFile {
         return TextFiles.preview(text).stripLeading().startsWith("{")
                 ? new JsonLines(text)
                 : new CsvLines(new CsvFile(text));
-    }
-
-    /** Reads the file as CSV from the first row. */
-    public CsvFile csv() throws IOException {
-        return new CsvFile(TextFiles.open(path));
     }
 
     /** Returns the whole text. Throws {@link IllegalArgumentException} if it cannot be decoded. */

@@ -1,0 +1,46 @@
+package dev.refundfence.store.settlement;
+
+import java.util.Locale;
+
+/** The ways in which a settlement file and the books can differ about one refund, the most urgent first. */
+public enum DifferenceKind {
+    TWICE("Paid twice", "The provider shows two payouts for one refund. Ask the provider about the second."),
+    OTHER_AMOUNT("Another amount", "The file and the books have different amounts. Ask the provider which one moved."),
+    CAME_BACK(
+            "Came back",
+            "The refund failed or was returned, so the customer may still be owed the money."
+                    + " It is open until the provider confirms it."),
+    NOT_IN_BOOKS(
+            "In the file, not in the books",
+            "The provider shows a refund that we do not know, or that did not succeed in our books. Find out who made it."),
+    MISSING(
+            "In the books, not in the file",
+            "No file has it, and the provider's delay has passed. Bring any file that you skipped, then ask the provider."),
+    NOT_BOOKED_YET(
+            "In the file, not booked yet",
+            "The provider is being asked. Look again in a minute; if it stays, the refund is pending or in review."),
+    NOT_YET("Not yet in a file", "The provider's delay has not passed. Nothing to do: a later file should have it.");
+
+    private final String title;
+    private final String advice;
+
+    DifferenceKind(String title, String advice) {
+        this.title = title;
+        this.advice = advice;
+    }
+
+    /** The name in statements and in the database. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** For people; the wording may change. */
+    public String title() {
+        return title;
+    }
+
+    /** What it means and what to do, for people. */
+    public String advice() {
+        return advice;
+    }
+}

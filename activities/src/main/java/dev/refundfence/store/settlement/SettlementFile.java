@@ -1,0 +1,52 @@
+package dev.refundfence.store.settlement;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A settlement file that was brought.
+ *
+ * @param id the same whenever the same bytes are brought for the same account
+ * @param content what the file is
+ * @param broughtBy the operator who brought it first
+ * @param broughtAt when, by the database's clock
+ * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
+ * @param linesDone how many refund lines the current step has finished
+ */
+public record SettlementFile(
+        long id, Content content, String broughtBy, Instant broughtAt, String state, long linesDone) {
+
+    /** Its lines are being stored. None of them counts yet. */
+    public static final String STORING = "storing";
+
+    /** Storing stopped. None of its lines counts; bringing the file again goes on from there. */
+    public static final String INTERRUPTED = "interrupted";
+
+    /** All its lines count. Those that differ from the books are being stored as evidence. */
+    public static final String COMPARING = "comparing";
+
+    /** It has a statement. */
+    public static final String DONE = "done";
+
+    /**
+     * What is known of a file before it is stored.
+     *
+     * @param provider the provider's configured name
+     * @param account the merchant account
+     * @param sha256 of its bytes, in hexadecimal digits
+     * @param format {@code plain}, {@code stripe}, {@code adyen} or {@code paypal}
+     * @param name for display, at most 200 characters
+     * @param refundLines how many of its lines are about refunds
+     * @param periodFrom the start of the time that it covers; null if it has no dates
+     * @param periodUntil the end of that time; null with it
+     */
+    public record Content(
+            String provider,
+            String account,
+            String sha256,
+            String format,
+            String name,
+            long refundLines,
+            @Nullable Instant periodFrom,
+            @Nullable Instant periodUntil) {}
+}

@@ -1,0 +1,239 @@
+package dev.refundfence.store.settlement;
+
+import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
+
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.schema.tables.records.SettlementFilesRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
+import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.store.settlement.SettlementFile.Content;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores settlement files. A file is too large for one transaction, so its lines are stored in batches and count only
+ * after {@link #markStored}. Every method is idempotent. Thread-safe.
+ */
+public final class SettlementFiles {
+
+    /** The most lines that one statement writes or reads. */
+    public static final int BATCH = 1_000;
+
+    // A batch takes a fraction of a second, or some seconds if every line is evidence.
+    private static final Duration STOPPED_AFTER = Duration.ofMinutes(1);
+
+    private final Transactions transactions;
+    private final EvidenceInbox inbox;
+
+    public SettlementFiles(Transactions transactions) {
+        this.transactions = transactions;
+        this.inbox = new EvidenceInbox(transactions);
+    }
+
+    /** Records that the file is brought now, and returns it as far as it is stored. */
+    public SettlementFile begin(Content content, String operator) {
+        return transactions.write(sql -> {
+            PlainSql.execute(
+                    sql,
+                    "INSERT INTO settlement_files (provider, provider_account, sha256, format, name, refund_lines,"
+                            + " period_from, period_until, brought_by, brought_at, progress_at)"
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6))"
+                            + " ON DUPLICATE KEY UPDATE progress_at = UTC_TIMESTAMP(6)",
+                    content.provider(),
+                    content.account(),
+                    content.sha256(),
+                    content.format(),
+                    content.name(),
+                    content.refundLines(),
+                    content.periodFrom(),
+                    content.periodUntil(),
+                    operator);
+            return select(sql, is(content.provider(), content.account(), content.sha256()), 1)
+                    .getFirst();
+        });
+    }
+
+    /** Null if there is no such file. */
+    public @Nullable SettlementFile find(long id) {
+        return first(SETTLEMENT_FILES.ID.eq(id));
+    }
+
+    /** Null if these bytes were never brought for this account. */
+    public @Nullable SettlementFile find(String provider, String account, String sha256) {
+        return first(is(provider, account, sha256));
+    }
+
+    /** The files that were brought last, newest first. */
+    public List<SettlementFile> newest(int limit) {
+        return transactions.read(sql -> select(sql, DSL.noCondition(), limit));
+    }
+
+    /** A stored file whose comparison has stopped, as after a crash; null if there is none. */
+    public @Nullable SettlementFile leftUncompared() {
+        return first(SETTLEMENT_FILES
+                .STORED_AT
+                .isNotNull()
+                .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
+                .and(SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.in(STOPPED_AFTER.negated()))));
+    }
+
+    /** Whether the books of this account have one of the lines' refunds or payments. At most {@link #BATCH} lines. */
+    public boolean knowsAny(String provider, String account, List<SettlementLine> lines) {
+        return transactions.read(sql -> {
+            Books books = new Books(sql, provider, account);
+            return !books.of(lines).isEmpty() || books.hasAPayment(lines);
+        });
+    }
+
+    /** Stores 1 to {@link #BATCH} lines, which follow the first {@code before} refund lines of the file. */
+    public void add(long fileId, long before, List<SettlementLine> lines) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (SettlementLine line : lines) {
+            Collections.addAll(
+                    values,
+                    fileId,
+                    line.line(),
+                    line.providerRefundId(),
+                    line.providerKey(),
+                    String.join(" ", line.providerPaymentIds()),
+                    line.entry(),
+                    line.status().word(),
+                    line.amount().minor(),
+                    line.amount().currency(),
+                    line.mayBeConverted(),
+                    line.at());
+        }
+        String text = "INSERT IGNORE INTO settlement_lines (file_id, line, provider_refund_id, provider_key,"
+                + " provider_payment_ids, entry, status, amount_minor, currency, may_be_converted, at) VALUES "
+                + String.join(", ", Collections.nCopies(lines.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"));
+        transactions.write(sql -> {
+            PlainSql.execute(sql, text, values.toArray());
+            return progress(sql, fileId, before + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
+        });
+    }
+
+    /** Makes all lines of the file count. Throws {@link IllegalStateException} if some are not stored. */
+    public void markStored(long fileId) {
+        transactions.write(sql -> {
+            SettlementFilesRecord row = sql.selectFrom(SETTLEMENT_FILES)
+                    .where(SETTLEMENT_FILES.ID.eq(fileId))
+                    .forUpdate()
+                    .fetchSingle();
+            if (row.getStoredAt() != null) {
+                return 0;
+            }
+            if (!row.getLinesDone().equals(row.getRefundLines())) {
+                throw new IllegalStateException("lines are missing from settlement file " + fileId);
+            }
+            return sql.update(SETTLEMENT_FILES)
+                    .set(SETTLEMENT_FILES.STORED_AT, DatabaseClock.NOW)
+                    .set(SETTLEMENT_FILES.LINES_DONE, 0L)
+                    .where(SETTLEMENT_FILES.ID.eq(fileId))
+                    .execute();
+        });
+    }
+
+    /**
+     * Stores the lines of a stored file that differ from the books as evidence. A line that agrees causes no write and no
+     * look-up. {@code wake} gets each refund that is due earlier now.
+     */
+    public void compare(SettlementFile file, Consumer<RefundKey> wake) {
+        EvidenceSource source =
+                new EvidenceSource(file.content().provider(), file.content().account(), false);
+        new Comparison(transactions, file).forEachBatch((refunds, linesDone) -> {
+            List<SettlementLine> others = new ArrayList<>();
+            for (ComparedRefund refund : refunds) {
+                if (!refund.isOpen()) {
+                    continue;
+                }
+                if (!refund.isOurs()) {
+                    others.add(refund.lastWord());
+                } else if (inbox.store(source, refund.lastWord()) instanceof InboxAnswer.Matched matched
+                        && matched.wake()) {
+                    wake.accept(matched.refund().key());
+                }
+            }
+            inbox.storeUnmatched(source, others);
+            transactions.write(sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+        });
+        transactions.write(sql -> sql.update(SETTLEMENT_FILES)
+                .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
+                .where(SETTLEMENT_FILES.ID.eq(file.id()))
+                .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
+                .execute());
+    }
+
+    private static int progress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {
+        return sql.update(SETTLEMENT_FILES)
+                .set(SETTLEMENT_FILES.LINES_DONE, DSL.greatest(SETTLEMENT_FILES.LINES_DONE, DSL.val(linesDone)))
+                .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                .where(SETTLEMENT_FILES.ID.eq(fileId))
+                .and(stepIsOpen)
+                .execute();
+    }
+
+    /** Selects the files of this account whose lines count. */
+    static Condition counts(Content account) {
+        return SETTLEMENT_FILES
+                .PROVIDER
+                .eq(account.provider())
+                .and(SETTLEMENT_FILES.PROVIDER_ACCOUNT.eq(account.account()))
+                .and(SETTLEMENT_FILES.STORED_AT.isNotNull());
+    }
+
+    private static Condition is(String provider, String account, String sha256) {
+        return SETTLEMENT_FILES
+                .PROVIDER
+                .eq(provider)
+                .and(SETTLEMENT_FILES.PROVIDER_ACCOUNT.eq(account))
+                .and(SETTLEMENT_FILES.SHA256.eq(sha256));
+    }
+
+    private @Nullable SettlementFile first(Condition condition) {
+        List<SettlementFile> found = transactions.read(sql -> select(sql, condition, 1));
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    private static List<SettlementFile> select(DSLContext sql, Condition condition, int limit) {
+        Instant stoppedBefore = DatabaseClock.read(sql).minus(STOPPED_AFTER);
+        return sql.selectFrom(SETTLEMENT_FILES)
+                .where(condition)
+                .orderBy(SETTLEMENT_FILES.ID.desc())
+                .limit(limit)
+                .fetch(row -> new SettlementFile(
+                        row.getId(),
+                        new Content(
+                                row.getProvider(),
+                                row.getProviderAccount(),
+                                row.getSha256(),
+                                row.getFormat(),
+                                row.getName(),
+                                row.getRefundLines(),
+                                row.getPeriodFrom(),
+                                row.getPeriodUntil()),
+                        row.getBroughtBy(),
+                        row.getBroughtAt(),
+                        state(row, stoppedBefore),
+                        row.getLinesDone()));
+    }
+
+    private static String state(SettlementFilesRecord row, Instant stoppedBefore) {
+        if (row.getStoredAt() == null) {
+            return row.getProgressAt().isBefore(stoppedBefore) ? SettlementFile.INTERRUPTED : SettlementFile.STORING;
+        }
+        return row.getComparedAt() == null ? SettlementFile.COMPARING : SettlementFile.DONE;
+    }
+}

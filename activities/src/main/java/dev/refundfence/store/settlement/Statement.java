@@ -1,0 +1,83 @@
+package dev.refundfence.store.settlement;
+
+import dev.refundfence.refund.Money;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A settlement file compared with the books as they are at {@code madeAt}. Times are by the database's clock.
+ *
+ * @param since refunds that were booked from this time on are expected in a file
+ * @param until and up to this time
+ * @param open how many differences need a person or a look-up; the day is closed at zero
+ * @param totals by currency, in alphabetical order
+ * @param counts of each kind of difference that occurs, the most urgent first
+ * @param differences the most urgent kind first; of a very long list only a part, see {@link Count#notListed}
+ * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
+ * @param amountsNotCompared refunds that the file has only in another currency than the books
+ */
+public record Statement(
+        SettlementFile file,
+        Instant madeAt,
+        Instant since,
+        Instant until,
+        long open,
+        List<Total> totals,
+        List<Count> counts,
+        List<Difference> differences,
+        long refundsBeforeSince,
+        long amountsNotCompared) {
+
+    /** A number of refunds, and their amount in minor units. */
+    public record Sum(long count, long minor) {
+
+        static final Sum ZERO = new Sum(0, 0);
+
+        Sum plus(Sum other) {
+            return new Sum(count + other.count, minor + other.minor);
+        }
+    }
+
+    /** One currency. The books' side has the booked refunds that the file names, and those of the period that no file names. */
+    public record Total(
+            String currency, Sum refundedInFile, Sum refundedInBooks, Sum cameBackInFile, Sum cameBackInBooks) {}
+
+    /**
+     * The differences of one kind.
+     *
+     * @param name a {@link DifferenceKind#word}
+     * @param notListed how many of them {@link Statement#differences} leaves out
+     */
+    public record Count(String name, String title, String advice, long count, long open, long notListed) {}
+
+    /**
+     * A difference about one refund.
+     *
+     * @param name a {@link DifferenceKind#word}
+     * @param open false if it is explained, not due yet, or a return that the books have too
+     * @param line the refund's first row in the file; null if the file does not have it
+     * @param inFile the amount; null with {@code line}
+     * @param inBooks null if the books do not have it
+     * @param explanation null unless a person has explained it
+     */
+    public record Difference(
+            String name,
+            boolean open,
+            String providerRefundId,
+            @Nullable Long line,
+            @Nullable Money inFile,
+            @Nullable InBooks inBooks,
+            @Nullable Explanation explanation) {
+
+        Difference explainedBy(@Nullable Explanation given) {
+            return given == null ? this : new Difference(name, false, providerRefundId, line, inFile, inBooks, given);
+        }
+    }
+
+    /** A refund in the books. {@code operationKey} is null for one that was made outside. */
+    public record InBooks(String scope, @Nullable String operationKey, String paymentId, String state, Money amount) {}
+
+    /** What an operator wrote about a difference. */
+    public record Explanation(String by, String reason, Instant at) {}
+}

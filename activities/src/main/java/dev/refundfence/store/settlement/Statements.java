@@ -1,0 +1,203 @@
+package dev.refundfence.store.settlement;
+
+import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
+
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.Orphans;
+import dev.refundfence.store.settlement.AbsentRefunds.Absent;
+import dev.refundfence.store.settlement.SettlementFile.Content;
+import dev.refundfence.store.settlement.Statement.Difference;
+import dev.refundfence.store.settlement.Statement.Explanation;
+import dev.refundfence.store.settlement.Statement.InBooks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the statement of a stored file, and records explanations of its differences. A statement is never stored: it is
+ * read in many short transactions, and takes time in proportion to the file and the period. Thread-safe.
+ */
+public final class Statements {
+
+    // A refund that was "not yet" in one file must be "missing" in a later one, also if payouts are monthly.
+    private static final Duration CARRIED_FOR = Duration.ofDays(35);
+
+    private final Transactions transactions;
+
+    public Statements(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Compares the file with the books as they are now.
+     *
+     * @param delay how long after its booking a refund may be in no file
+     * @param since leaves out what is older, in the file and in the books; null for the file's own period, extended back
+     *     over the account's earlier files
+     */
+    public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {
+        Instant now = transactions.read(DatabaseClock::read);
+        Tally tally = new Tally();
+        new Comparison(transactions, file).forEachBatch((refunds, linesDone) -> {
+            List<Difference> found = new ArrayList<>();
+            for (ComparedRefund refund : refunds) {
+                if (since != null
+                        && refund.here().stream()
+                                .allMatch(line -> line.at() != null && line.at().isBefore(since))) {
+                    tally.leaveOut();
+                } else {
+                    tally.add(refund);
+                    difference(refund).forEach(found::add);
+                }
+            }
+            explained(file.content(), found).forEach(tally::add);
+        });
+        Instant from = since == null ? carriedFrom(file, tally.firstBooking()) : since;
+        absent(file).forEachBatch(from, absent -> {
+            absent.forEach(refund -> tally.add(
+                    refund.onlyItsReturn() ? Tally.Column.CAME_BACK_IN_BOOKS : Tally.Column.REFUNDED_IN_BOOKS,
+                    refund.books().amount()));
+            explained(
+                            file.content(),
+                            absent.stream()
+                                    .map(refund -> difference(refund, now.minus(delay)))
+                                    .toList())
+                    .forEach(tally::add);
+        });
+        return tally.statement(file, now, from, until(file));
+    }
+
+    /**
+     * Records why a difference needs nothing more, in every statement of the account. Books nothing. The first
+     * explanation stays.
+     *
+     * @param name the {@link DifferenceKind#word} that the operator saw
+     * @param reason at most 500 characters
+     * @return false, and nothing is stored, if the refund has no such open difference now
+     */
+    public boolean explain(
+            SettlementFile file, Duration delay, String providerRefundId, String name, String operator, String reason) {
+        Content account = file.content();
+        return transactions.write(sql -> {
+            Instant dueBefore = DatabaseClock.read(sql).minus(delay);
+            boolean exists = Stream.concat(
+                            new Comparison(transactions, file)
+                                    .of(sql, List.of(providerRefundId)).stream().flatMap(Statements::difference),
+                            absent(file).of(sql, providerRefundId).stream()
+                                    .map(refund -> difference(refund, dueBefore)))
+                    .anyMatch(
+                            difference -> difference.open() && difference.name().equals(name));
+            if (!exists) {
+                return false;
+            }
+            sql.insertInto(SETTLEMENT_EXPLANATIONS)
+                    .set(SETTLEMENT_EXPLANATIONS.PROVIDER, account.provider())
+                    .set(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT, account.account())
+                    .set(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID, providerRefundId)
+                    .set(SETTLEMENT_EXPLANATIONS.DIFFERENCE, name)
+                    .set(SETTLEMENT_EXPLANATIONS.EXPLAINED_BY, operator)
+                    .set(SETTLEMENT_EXPLANATIONS.REASON, reason)
+                    .set(SETTLEMENT_EXPLANATIONS.AT, DatabaseClock.NOW)
+                    .onDuplicateKeyIgnore()
+                    .execute();
+            dismissOrphans(sql, account, providerRefundId, operator, reason);
+            return true;
+        });
+    }
+
+    /** So that the same refund need not be explained a second time in the list of orphans. */
+    private static void dismissOrphans(
+            DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
+        sql.insertInto(
+                        DISMISSED_ORPHANS,
+                        DISMISSED_ORPHANS.OBSERVATION_ID,
+                        DISMISSED_ORPHANS.DISMISSED_BY,
+                        DISMISSED_ORPHANS.REASON,
+                        DISMISSED_ORPHANS.AT)
+                .select(DSL.select(PROVIDER_OBSERVATIONS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
+                        .from(PROVIDER_OBSERVATIONS)
+                        .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()))
+                        .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.account()))
+                        .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                        .and(Orphans.IS_OPEN))
+                .onDuplicateKeyIgnore()
+                .execute();
+    }
+
+    private AbsentRefunds absent(SettlementFile file) {
+        return new AbsentRefunds(transactions, file.content(), until(file));
+    }
+
+    private static Instant until(SettlementFile file) {
+        return Objects.requireNonNullElse(file.content().periodUntil(), file.broughtAt());
+    }
+
+    /** Never earlier than the account's first file: nobody has brought the files of the time before. */
+    private Instant carriedFrom(SettlementFile file, @Nullable Instant firstBooking) {
+        Instant own = Objects.requireNonNullElse(
+                file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.broughtAt()));
+        Instant firstFile = transactions.read(
+                sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
+                        .from(SETTLEMENT_FILES)
+                        .where(SettlementFiles.counts(file.content()))
+                        .fetchSingle()
+                        .value1());
+        return Collections.max(List.of(own.minus(CARRIED_FOR), Collections.min(List.of(own, firstFile))));
+    }
+
+    private static Stream<Difference> difference(ComparedRefund refund) {
+        DifferenceKind kind = refund.difference();
+        if (kind == null) {
+            return Stream.empty();
+        }
+        SettlementLine line = refund.here().getFirst();
+        Books.Refund books = refund.books();
+        InBooks inBooks = books == null
+                ? null
+                : new InBooks(books.scope(), books.operationKey(), books.paymentId(), books.state(), books.amount());
+        return Stream.of(new Difference(
+                kind.word(), refund.isOpen(), line.providerRefundId(), line.line(), line.amount(), inBooks, null));
+    }
+
+    private static Difference difference(Absent refund, Instant dueBefore) {
+        boolean isDue = !refund.since().isAfter(dueBefore);
+        DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
+        return new Difference(kind.word(), isDue, refund.providerRefundId(), null, null, refund.books(), null);
+    }
+
+    private List<Difference> explained(Content account, List<Difference> differences) {
+        if (differences.isEmpty()) {
+            return differences;
+        }
+        Map<List<String>, Explanation> given = new HashMap<>();
+        transactions
+                .read(sql -> sql.selectFrom(SETTLEMENT_EXPLANATIONS)
+                        .where(SETTLEMENT_EXPLANATIONS.PROVIDER.eq(account.provider()))
+                        .and(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT.eq(account.account()))
+                        .and(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID.in(differences.stream()
+                                .map(Difference::providerRefundId)
+                                .toList()))
+                        .fetch())
+                .forEach(row -> given.put(
+                        List.of(row.getProviderRefundId(), row.getDifference()),
+                        new Explanation(row.getExplainedBy(), row.getReason(), row.getAt())));
+        return differences.stream()
+                .map(difference ->
+                        difference.explainedBy(given.get(List.of(difference.providerRefundId(), difference.name()))))
+                .toList();
+    }
+}

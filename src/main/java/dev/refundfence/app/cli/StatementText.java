@@ -1,0 +1,114 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.refund.Money;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Prints the statement of a settlement file as text that can be filed. */
+record StatementText(PrintWriter out, JsonNode statement) {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final List<String> SUMS =
+            List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books");
+
+    void print() {
+        JsonNode file = statement.path("file");
+        JsonNode content = file.path("content");
+        line("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
+        line("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
+                + text(content, "refund_lines") + " refund lines)");
+        line("  SHA-256  " + text(content, "sha256"));
+        line("  brought  " + time(file, "brought_at") + " by " + text(file, "brought_by"));
+        line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
+                + time(statement, "made_at"));
+        totals();
+        statement.path("counts").forEach(this::differences);
+        long open = statement.path("open").asLong();
+        line("");
+        line(open == 0 ? "Nothing is open." : open + (open == 1 ? " difference is open." : " differences are open."));
+    }
+
+    private void totals() {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode total : statement.path("totals")) {
+            var row = rows.addObject();
+            for (String sum : SUMS) {
+                long count = total.path(sum).path("count").asLong();
+                Money amount = new Money(total.path(sum).path("minor").asLong(), text(total, "currency"));
+                row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
+            }
+        }
+        Cells.section(out, "Totals (and number of refunds)", rows, SUMS);
+        if (statement.path("amounts_not_compared").asLong() > 0) {
+            line("  The file has " + text(statement, "amounts_not_compared")
+                    + " refunds only in the payout's currency, so their"
+                    + " amounts were not compared. Download it with all columns.");
+        }
+        if (statement.path("refunds_before_since").asLong() > 0) {
+            line("  Left out by --since: " + text(statement, "refunds_before_since") + " refunds of the file.");
+        }
+    }
+
+    private void differences(JsonNode kind) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        List<JsonNode> differences = statement
+                .path("differences")
+                .valueStream()
+                .filter(difference -> difference.path("name").equals(kind.path("name")))
+                .toList();
+        for (JsonNode difference : differences) {
+            JsonNode books = difference.path("in_books");
+            rows.addObject()
+                    .put("open", difference.path("open").asBoolean() ? "yes" : "no")
+                    .put("refund_id", text(difference, "provider_refund_id"))
+                    .put("line", text(difference, "line"))
+                    .put("in_file", money(difference.path("in_file")))
+                    .put("in_books", money(books.path("amount")))
+                    .put("state", text(books, "state"))
+                    .put(
+                            "our_refund",
+                            books.isObject() && !books.hasNonNull("operation_key")
+                                    ? "made outside"
+                                    : text(books, "operation_key"));
+        }
+        line("");
+        line(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
+                + text(kind, "open") + " open");
+        line("  " + text(kind, "advice"));
+        Cells.print(out, rows, List.of("open", "refund_id", "line", "in_file", "in_books", "state", "our_refund"));
+        for (JsonNode difference : differences) {
+            JsonNode given = difference.path("explanation");
+            if (given.isObject()) {
+                line("  " + text(difference, "provider_refund_id") + " explained by " + text(given, "by") + ", "
+                        + time(given, "at") + ": " + text(given, "reason"));
+            }
+        }
+        if (kind.path("not_listed").asLong() > 0) {
+            line("  and " + text(kind, "not_listed") + " more, which are listed once these are cleared");
+        }
+    }
+
+    private void line(String text) {
+        out.println(Cells.clean(text));
+    }
+
+    private static String money(JsonNode money) {
+        return money.isObject() ? new Money(money.path("minor").asLong(), text(money, "currency")).toString() : "-";
+    }
+
+    private static String time(JsonNode object, String field) {
+        return TIME.format(Instant.parse(text(object, field)));
+    }
+
+    private static String text(JsonNode object, String field) {
+        return object.hasNonNull(field) ? object.path(field).asString() : "-";
+    }
+}

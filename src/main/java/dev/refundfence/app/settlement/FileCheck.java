@@ -1,0 +1,142 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.LineFaults;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.store.settlement.SettlementFile.Content;
+import dev.refundfence.store.settlement.SettlementFiles;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a whole file before any of it is stored. It keeps 24 bytes of each refund line. Not thread-safe. */
+final class FileCheck {
+
+    private static final int MOST_LINES = 1_000_000;
+
+    // A payout, a return and their repetitions. The comparison reads all lines of a refund at once.
+    private static final int MOST_LINES_OF_A_REFUND = 10;
+
+    // So that no sum of a statement overflows.
+    private static final long MOST_MINOR = 1_000 * Money.MAX_MINOR;
+
+    private final SettlementAccount account;
+    private final SettlementFormat format;
+    private final Report report;
+    private final List<SettlementLine> sample = new ArrayList<>();
+    private final LongStream.Builder numbers = LongStream.builder();
+    private final LongStream.Builder entries = LongStream.builder();
+    private final LongStream.Builder refunds = LongStream.builder();
+    private long lines;
+    private long minor;
+    private @Nullable Instant firstRefund;
+    private final @Nullable String doubt;
+
+    /** Throws {@link IllegalArgumentException} with the reasons, for people, if the file must be refused. */
+    FileCheck(CsvFile csv, SettlementAccount account) {
+        this.account = account;
+        format = SettlementFormat.of(csv.header());
+        if (format != SettlementFormat.PLAIN && format != account.format()) {
+            throw new IllegalArgumentException("it is " + format.title() + ", and " + account.provider() + " takes "
+                    + account.format().title() + ". Name the provider that it is from, or set refunds.providers."
+                    + account.provider() + ".settlement-format");
+        }
+        report = format.report(csv, account.nameInFiles());
+        LineFaults faults = report.readAll(this::add);
+        findRepeats(faults);
+        if (faults.count() > 0) {
+            throw new IllegalArgumentException(faults.count() + " of " + report.rows() + " lines are wrong:\n  "
+                    + String.join("\n  ", faults.first()));
+        }
+        doubt = report.end();
+        if (report.rows() == 0) {
+            throw new IllegalArgumentException("it has no lines below its header");
+        }
+    }
+
+    Content content(String sha256, String name) {
+        return new Content(
+                account.provider(),
+                account.account(),
+                sha256,
+                format.word(),
+                name,
+                lines,
+                report.from(firstRefund),
+                report.until());
+    }
+
+    /** The first refund lines, at most one batch. */
+    List<SettlementLine> sample() {
+        return sample;
+    }
+
+    /** Why the file may be incomplete; null if there is no sign of that. */
+    @Nullable
+    String doubt() {
+        return doubt;
+    }
+
+    private void add(SettlementLine line) {
+        minor += line.amount().minor();
+        if (++lines > MOST_LINES || minor > MOST_MINOR) {
+            throw new IllegalArgumentException(
+                    "it has more than " + MOST_LINES + " refunds, or their sum is too large; download shorter periods");
+        }
+        if (sample.size() < SettlementFiles.BATCH) {
+            sample.add(line);
+        }
+        if (line.at() != null && (firstRefund == null || line.at().isBefore(firstRefund))) {
+            firstRefund = line.at();
+        }
+        numbers.add(line.line());
+        refunds.add(hash(line.providerRefundId()));
+        entries.add(hash(line.providerRefundId() + " " + line.status() + " " + line.entry()));
+    }
+
+    private void findRepeats(LineFaults faults) {
+        long[] rows = numbers.build().toArray();
+        findRepeats(
+                rows,
+                entries.build().toArray(),
+                1,
+                faults,
+                "it repeats line %d; bring each report once, as it was downloaded");
+        if (faults.count() == 0) {
+            findRepeats(
+                    rows,
+                    refunds.build().toArray(),
+                    MOST_LINES_OF_A_REFUND,
+                    faults,
+                    "the refund of line %d is on more than " + MOST_LINES_OF_A_REFUND
+                            + " lines; is the column of its id right?");
+        }
+    }
+
+    /** Sorts instead of using a map, which would need ten times the memory. */
+    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineFaults faults, String fault) {
+        long[] sorted = hashes.clone();
+        Arrays.sort(sorted);
+        long[] firstRow = new long[sorted.length];
+        int[] times = new int[sorted.length];
+        for (int i = 0; i < hashes.length; i++) {
+            // The search ends at the same place for equal values.
+            int place = Arrays.binarySearch(sorted, hashes[i]);
+            if (times[place]++ == 0) {
+                firstRow[place] = rows[i];
+            } else if (times[place] > allowed) {
+                faults.add(rows[i], fault.replace("%d", "" + firstRow[place]));
+            }
+        }
+    }
+
+    /** 60 bits: two of a million lines collide in one file of two million. */
+    private static long hash(String text) {
+        return Long.parseLong(Sha256.hex(text), 0, 15, 16);
+    }
+}

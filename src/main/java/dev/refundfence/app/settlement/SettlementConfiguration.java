@@ -1,0 +1,34 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.settlement.SettlementFiles;
+import dev.refundfence.store.settlement.Statements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Creates the import of settlement files for the enabled providers. */
+@Configuration(proxyBeanMethods = false)
+public class SettlementConfiguration {
+
+    @Bean
+    Settlements settlements(RefundsProperties properties, Transactions transactions, WorkflowWaker waker) {
+        List<SettlementAccount> accounts = new ArrayList<>();
+        properties.providers().forEach((name, provider) -> {
+            SettlementFormat usual =
+                    provider.type().equals("stripe") ? SettlementFormat.STRIPE : SettlementFormat.PLAIN;
+            if (provider.enabled()) {
+                accounts.add(new SettlementAccount(
+                        name,
+                        provider.account(),
+                        Objects.requireNonNullElse(provider.settlementFormat(), usual),
+                        provider.settlementDelay()));
+            }
+        });
+        return new Settlements(accounts, new SettlementFiles(transactions), new Statements(transactions), waker::wake);
+    }
+}

@@ -1,0 +1,269 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.store.settlement.SettlementFile;
+import dev.refundfence.store.settlement.SettlementFiles;
+import dev.refundfence.store.settlement.Statement;
+import dev.refundfence.store.settlement.Statements;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * Imports settlement files and makes their statements. A refusal is a {@link ProblemException}, and stores nothing. The
+ * caller checks the operator's role. Thread-safe.
+ */
+public final class Settlements {
+
+    /** In characters. */
+    public static final int LONGEST_REASON = 500;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Settlements.class);
+
+    // The check of the largest file needs about 70 MiB.
+    private static final int FILES_AT_ONCE = 2;
+
+    // A day's file is done by then, so that its caller need not ask again.
+    private static final Duration WAIT = Duration.ofSeconds(3);
+
+    // Fewer unknown refunds may be those of a quiet day on an account that other systems use too.
+    private static final int ENOUGH_TO_DOUBT = 20;
+
+    private static final int LONGEST_NAME = 200;
+    private static final int FILES_LISTED = 100;
+
+    private final List<SettlementAccount> accounts;
+    private final SettlementFiles files;
+    private final Statements statements;
+    private final Consumer<RefundKey> wake;
+    private final Semaphore room = new Semaphore(FILES_AT_ONCE);
+    private final Set<Long> running = ConcurrentHashMap.newKeySet();
+
+    Settlements(
+            List<SettlementAccount> accounts, SettlementFiles files, Statements statements, Consumer<RefundKey> wake) {
+        this.accounts = List.copyOf(accounts);
+        this.files = files;
+        this.statements = statements;
+        this.wake = wake;
+    }
+
+    /** The providers for which files can be brought. */
+    public List<SettlementAccount> accounts() {
+        return accounts;
+    }
+
+    /**
+     * Checks the whole file, then stores it in the background, whether or not the caller stays. Idempotent.
+     *
+     * @param name the file's name, for display
+     * @param force whether to take a file that only seems to be cut off or of another account
+     * @return the file as it is after a short wait; {@link #file} tells the rest
+     * @throws IOException if the temporary copy cannot be written or read
+     */
+    public SettlementFile bring(String provider, InputStream bytes, String name, boolean force, String operator)
+            throws IOException {
+        SettlementAccount account = account(provider);
+        Upload upload = new Upload();
+        boolean hasRoom = false;
+        Thread storing = null;
+        try {
+            String sha256 = upload.receive(bytes);
+            SettlementFile known = files.find(provider, account.account(), sha256);
+            if (known != null && (known.state().equals(SettlementFile.DONE) || running.contains(known.id()))) {
+                return known;
+            }
+            hasRoom = room.tryAcquire();
+            if (!hasRoom) {
+                throw new ProblemException(
+                        SettlementProblem.TOO_MANY_FILES,
+                        "other files are being stored; bring this one again in a minute",
+                        Duration.ofMinutes(1));
+            }
+            FileCheck check = check(upload, account, force || known != null);
+            SettlementFile file = files.begin(check.content(sha256, Bounded.text(name, LONGEST_NAME)), operator);
+            LOG.info(
+                    "Settlement file {} of {} brought by {}: {} refund lines",
+                    file.id(),
+                    provider,
+                    operator,
+                    file.content().refundLines());
+            // A thread of its own also has the workers' connections, whose time-outs are longer than a request's.
+            storing = Thread.ofPlatform()
+                    .daemon()
+                    .name("settlement-" + file.id())
+                    .start(() -> store(file, upload, account));
+            await(storing);
+            return file(file.id());
+        } finally {
+            if (storing == null) {
+                room.release(hasRoom ? 1 : 0);
+                upload.close();
+            }
+        }
+    }
+
+    /** The file and how far it has come. */
+    public SettlementFile file(long id) {
+        SettlementFile file = files.find(id);
+        if (file == null) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no settlement file " + id);
+        }
+        return file;
+    }
+
+    /** The last hundred files, newest first. */
+    public List<SettlementFile> newest() {
+        return files.newest(FILES_LISTED);
+    }
+
+    /** The current statement. {@code since}: a day in UTC or a time with its offset, in ISO 8601; null for the default. */
+    public Statement statement(long id, @Nullable String since) {
+        SettlementFile file = done(id);
+        return statements.of(file, account(file.content().provider()).delay(), since == null ? null : since(since));
+    }
+
+    /** Records why the difference {@code name} of this refund needs nothing more. Idempotent. */
+    public void explain(long id, String providerRefundId, String name, String reason, String operator) {
+        if (reason.isBlank() || reason.length() > LONGEST_REASON) {
+            throw new ProblemException(
+                    RequestProblem.BODY_INVALID,
+                    "reason must say what you found out, in at most " + LONGEST_REASON + " characters");
+        }
+        SettlementFile file = done(id);
+        if (!statements.explain(
+                file, account(file.content().provider()).delay(), providerRefundId, name, operator, reason.strip())) {
+            throw new ProblemException(
+                    SettlementProblem.DIFFERENCE_CHANGED,
+                    "this refund has no such open difference now; look at the statement again");
+        }
+    }
+
+    /** A stored file must take effect whole, even if nobody brings it again after a crash. */
+    @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    public void compareWhatWasLeft() {
+        SettlementFile left = files.leftUncompared();
+        if (left != null && running.add(left.id())) {
+            try {
+                files.compare(left, wake);
+            } finally {
+                running.remove(left.id());
+            }
+        }
+    }
+
+    private FileCheck check(Upload upload, SettlementAccount account, boolean force) throws IOException {
+        FileCheck check;
+        try (CsvFile csv = upload.csv()) {
+            check = new FileCheck(csv, account);
+        } catch (IllegalArgumentException wrong) {
+            throw new ProblemException(
+                    SettlementProblem.FILE_REFUSED, "nothing was stored, because " + wrong.getMessage());
+        }
+        String doubt = check.doubt();
+        if (!force
+                && doubt == null
+                && check.sample().size() >= ENOUGH_TO_DOUBT
+                && !files.knowsAny(account.provider(), account.account(), check.sample())) {
+            doubt = "it seems to be of another account: the books have none of its first "
+                    + check.sample().size() + " refunds, and none of their payments";
+        }
+        if (!force && doubt != null) {
+            throw new ProblemException(SettlementProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
+        }
+        return check;
+    }
+
+    private void store(SettlementFile file, Upload upload, SettlementAccount account) {
+        running.add(file.id());
+        try (upload) {
+            if (file.state().equals(SettlementFile.STORING)) {
+                storeLines(file, upload, account);
+            }
+            files.compare(file, wake);
+        } catch (IOException | RuntimeException e) {
+            LOG.error("Settlement file {} is not done; bring it again", file.id(), e);
+        } finally {
+            running.remove(file.id());
+            room.release();
+        }
+    }
+
+    private void storeLines(SettlementFile file, Upload upload, SettlementAccount account) throws IOException {
+        List<SettlementLine> batch = new ArrayList<>();
+        AtomicLong read = new AtomicLong();
+        try (CsvFile csv = upload.csv()) {
+            SettlementFormat.of(csv.header()).report(csv, account.nameInFiles()).readAll(line -> {
+                if (read.incrementAndGet() > file.linesDone()) {
+                    batch.add(line);
+                }
+                if (batch.size() == SettlementFiles.BATCH
+                        || (!batch.isEmpty() && read.get() == file.content().refundLines())) {
+                    files.add(file.id(), read.get() - batch.size(), batch);
+                    batch.clear();
+                }
+            });
+        }
+        files.markStored(file.id());
+    }
+
+    private static void await(Thread storing) {
+        try {
+            storing.join(WAIT);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private SettlementFile done(long id) {
+        SettlementFile file = file(id);
+        if (!file.state().equals(SettlementFile.DONE)) {
+            throw new ProblemException(
+                    SettlementProblem.FILE_NOT_DONE, "the file has no statement yet: its state is " + file.state());
+        }
+        return file;
+    }
+
+    private SettlementAccount account(String provider) {
+        return accounts.stream()
+                .filter(account -> account.provider().equals(provider))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name"));
+    }
+
+    private static Instant since(String text) {
+        String rule = "since must be a day like 2026-12-24 (UTC), or a time like 2026-12-24T00:00:00+01:00";
+        if (!text.matches("2\\d{3}-.*")) {
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, rule);
+        }
+        try {
+            return text.contains("T")
+                    ? OffsetDateTime.parse(text).toInstant()
+                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+        } catch (DateTimeException wrong) {
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, rule);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.files.Columns;
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.SettlementLine.Status;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Stripe's itemized payout reconciliation report and its itemized balance report, which share these columns. */
+final class StripeReport extends Report {
+
+    private static final String KEY = "refund_metadata[provider_key]";
+    private static final Columns COLUMNS = new Columns(
+            List.of("reporting_category", "source_id", "gross", "currency"),
+            List.of(
+                    "balance_transaction_id",
+                    "created_utc",
+                    "created",
+                    "customer_facing_amount",
+                    "customer_facing_currency",
+                    "payment_intent_id",
+                    "charge_id",
+                    "account_id",
+                    KEY));
+
+    StripeReport(CsvFile csv, String account) {
+        super(csv, account);
+        requireColumns(COLUMNS, "In Stripe's dashboard, download the itemized report with all columns");
+    }
+
+    @Override
+    @Nullable
+    SettlementLine read(CsvRow row) {
+        requireAccount(row.text("account_id"));
+        // "created" is in the time zone that was chosen for the download, which the file does not name.
+        String created = row.optional("created_utc") == null ? "created" : "created_utc";
+        Instant at = row.optional(created) == null ? null : Fields.time(row, created, ZoneOffset.UTC);
+        if (at != null) {
+            covers(at);
+        }
+        return switch (row.text("reporting_category")) {
+            case "refund" -> line(row, Status.SUCCEEDED, at);
+            case "refund_failure" -> line(row, Status.RETURNED, at);
+            default -> null;
+        };
+    }
+
+    private static SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
+        String id = Fields.id(row, "source_id");
+        // Another kind of id together with our key would be evidence of a second payout.
+        if (!id.startsWith("re_") && !id.startsWith("pyr_")) {
+            throw Fields.wrong(row, "source_id", "a refund's id, which begins with re_ or pyr_");
+        }
+        Money settled = Fields.decimal(row, "gross", "currency");
+        if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED)) {
+            throw Fields.wrong(row, "gross", "negative for a refund and positive for a refund_failure");
+        }
+        boolean onlySettled = row.optional("customer_facing_amount") == null;
+        return new SettlementLine(
+                row.number(),
+                Fields.key(row, KEY),
+                id,
+                onlySettled ? settled : Fields.decimal(row, "customer_facing_amount", "customer_facing_currency"),
+                status,
+                Fields.ids(row, "payment_intent_id", "charge_id"),
+                String.join("", Fields.ids(row, "balance_transaction_id")),
+                onlySettled,
+                at);
+    }
+}

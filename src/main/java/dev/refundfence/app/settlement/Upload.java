@@ -1,0 +1,82 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.springframework.util.StreamUtils;
+
+/**
+ * The bytes of a file on disk, to be read more than once. Reports hold customers' names, so the copy is readable only by
+ * its owner, and on Unix has no name that could outlive the process. Not thread-safe.
+ */
+final class Upload implements Closeable {
+
+    private static final long MOST_BYTES = 1L << 30;
+    private static final int CHUNK = 64 * 1024;
+
+    private final FileChannel copy;
+
+    Upload() throws IOException {
+        copy = FileChannel.open(
+                Files.createTempFile("refunds-settlement-", ".tmp"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. */
+    String receive(InputStream bytes) throws IOException {
+        MessageDigest digest = sha256();
+        OutputStream into = Channels.newOutputStream(copy);
+        byte[] chunk = new byte[CHUNK];
+        for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
+            if (copy.position() + length > MOST_BYTES) {
+                throw new ProblemException(
+                        RequestProblem.BODY_TOO_LARGE, "a settlement file has at most 1 GiB; download shorter periods");
+            }
+            digest.update(chunk, 0, length);
+            into.write(chunk, 0, length);
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Reads from the first row. Throws {@link IllegalArgumentException} if that cannot be read. */
+    CsvFile csv() throws IOException {
+        return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
+    }
+
+    @Override
+    public void close() throws IOException {
+        copy.close();
+    }
+
+    private static int read(InputStream bytes, byte[] chunk) {
+        try {
+            return bytes.read(chunk);
+        } catch (IOException broken) {
+            throw new ProblemException(
+                    RequestProblem.REQUEST_INVALID,
+                    "the file broke off before its end, and nothing was stored; bring it again");
+        }
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
+    }
+}

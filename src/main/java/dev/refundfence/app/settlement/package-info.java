@@ -1,0 +1,5 @@
+/** Reads providers' settlement files and imports them, for the operator API and the desk. */
+@NullMarked
+package dev.refundfence.app.settlement;
+
+import org.jspecify.annotations.NullMarked;

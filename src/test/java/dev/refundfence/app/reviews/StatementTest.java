@@ -1,0 +1,225 @@
+package dev.refundfence.app.reviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.refundfence.app.settlement.SeededBooks;
+import dev.refundfence.app.settlement.SeededDay;
+import dev.refundfence.app.settlement.SettlementFormat;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.settlement.SettlementFile;
+import dev.refundfence.store.settlement.SettlementFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** What a statement says. The hand-written tests share the provider {@code cards}, and each reads only its own refunds. */
+@Tag("service")
+class StatementTest {
+
+    private static final String ACCOUNT = "acct_2/test";
+    private static final String PATH = "/operator/v1/settlements/";
+    private static final String HEADER =
+            "balance_transaction_id,created_utc,reporting_category,source_id,gross,currency\n";
+    private static final Money TEN_EUROS = new Money(1_000, "EUR");
+    private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
+    private final Caller ann = fixture.as("ann");
+    private final SettlementFiles files = new SettlementFiles(fixture.bean(Transactions.class));
+
+    @ParameterizedTest
+    @CsvSource({"STRIPE,acct_1/test", "ADYEN,ShopEU", "PAYPAL,SHOPPAYPAL123"})
+    void each_seeded_fault_is_found_by_its_name_and_lines_that_agree_are_no_evidence(
+            SettlementFormat format, String account, @TempDir Path folder) throws IOException, SQLException {
+        SeededDay day = new SeededDay(format, format.word(), account);
+        Path file = folder.resolve("report.csv");
+        day.write(fixture.access, file, 1_200, 24);
+
+        day.check(statement(ann.bring(format.word(), Files.readString(file)), ""));
+
+        // Eight of the twelve kinds of fault are open and in the file.
+        assertThat(count("provider_observations WHERE provider = '" + format.word() + "'"))
+                .isEqualTo(16);
+    }
+
+    @Test
+    void overlapping_reports_are_not_twice_but_a_second_entry_in_another_file_is() throws SQLException {
+        book("lap", "succeeded", TEN_EUROS, 3);
+        long balance = bring(refund("txn_lap", "lap", 3));
+        long payout = bring(charge(4) + refund("txn_lap", "lap", 3));
+        assertThat(differences(balance, "lap")).isEmpty();
+        assertThat(differences(payout, "lap")).isEmpty();
+
+        assertThat(differences(bring(refund("txn_again", "lap", 2)), "lap")).containsExactly("twice open");
+    }
+
+    @Test
+    void refund_in_no_file_is_not_yet_then_missing_also_in_later_files_until_one_has_it() throws SQLException {
+        book("slow-old", "succeeded", TEN_EUROS, 8);
+        book("slow-young", "succeeded", TEN_EUROS, 6);
+        book("slow-later", "succeeded", TEN_EUROS, 4);
+        long first = bring(charge(9) + charge(5));
+        assertThat(differences(first, "slow")).containsExactly("missing open", "not_yet");
+
+        assertThat(differences(bring(charge(1)), "slow")).containsExactly("missing open", "not_yet", "not_yet");
+
+        bring(refund("txn_slow", "slow-old", 8));
+        assertThat(differences(first, "slow")).containsExactly("not_yet");
+    }
+
+    @Test
+    void since_leaves_out_what_is_older_in_the_file_and_in_the_books() throws SQLException {
+        book("since-booked", "succeeded", TEN_EUROS, 14);
+        long file = bring(refund("txn_s", "since-unknown", 15) + charge(10));
+        assertThat(differences(file, "since")).containsExactly("not_in_books open", "missing open");
+
+        JsonNode later = statement(file, "?since=" + LocalDate.ofInstant(ago(12), ZoneOffset.UTC));
+
+        assertThat(later.path("differences").toString()).doesNotContain("re_since");
+        assertThat(later.path("refunds_before_since").asLong()).isOne();
+        assertThat(ann.get(PATH + file + "/statement?since=yesterday").brief()).isEqualTo("400 parameter_invalid");
+    }
+
+    @Test
+    void amount_that_the_file_has_only_in_the_payouts_currency_is_no_mismatch_and_is_counted_as_not_compared()
+            throws SQLException {
+        book("yen", "succeeded", new Money(1_600, "JPY"), 2);
+
+        long file = bring(refund("txn_yen", "yen", 2));
+
+        assertThat(differences(file, "yen")).isEmpty();
+        assertThat(statement(file, "").path("amounts_not_compared").asLong()).isOne();
+    }
+
+    @Test
+    void failed_refund_is_open_until_a_later_file_has_its_return() {
+        long paid = bring(refund("txn_out", "undone", 2));
+        assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
+
+        bring("txn_back," + time(1) + ",refund_failure,re_undone,10.00,eur\n");
+
+        assertThat(differences(paid, "undone")).containsExactly("came_back");
+    }
+
+    @Test
+    void explanation_needs_the_open_difference_that_was_seen_and_a_reviewer_and_hides_no_later_one()
+            throws SQLException {
+        book("told", "succeeded", new Money(1_001, "EUR"), 2);
+        long file = bring(refund("txn_told", "told", 2));
+        String path = PATH + file + "/explanations";
+        String body = "{\"provider_refund_id\":\"re_told\",\"name\":\"other_amount\",\"reason\":\"rounding\"}";
+
+        assertThat(ann.post(path, body.replace("other_amount", "twice")).brief())
+                .isEqualTo("409 difference_changed");
+        assertThat(fixture.as("vera").post(path, body).brief()).isEqualTo("403 role_missing");
+        assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
+        assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
+        assertThat(differences(file, "told")).containsExactly("other_amount");
+
+        bring(refund("txn_told_again", "told", 1));
+        assertThat(differences(file, "told")).containsExactly("twice open");
+    }
+
+    @Test
+    void file_whose_storing_stopped_counts_for_nothing_until_it_is_brought_again() throws SQLException {
+        book("half-1", "succeeded", TEN_EUROS, 11);
+        book("half-2", "succeeded", TEN_EUROS, 11);
+        long other = bring(charge(12) + charge(10));
+        String lines = refund("txn_h1", "half-1", 11) + refund("txn_h2", "half-2", 11);
+        long stopped = crashAfterFirstLine(HEADER + lines, 2, "re_half-1");
+
+        assertThatIllegalStateException().isThrownBy(() -> files.markStored(stopped));
+        assertThat(ann.get(PATH + stopped).body().path("state").asString()).isEqualTo("interrupted");
+        assertThat(ann.get(PATH + stopped + "/statement").brief()).isEqualTo("409 file_not_done");
+        assertThat(differences(other, "half")).containsExactly("missing open", "missing open");
+
+        assertThat(bring(lines)).isEqualTo(stopped);
+        assertThat(differences(other, "half")).isEmpty();
+    }
+
+    @Test
+    void file_that_was_stored_before_a_crash_becomes_evidence_without_being_brought_again() {
+        long stored = crashAfterFirstLine("stored", 1, "re_left");
+        files.markStored(stored);
+
+        fixture.bean(Settlements.class).compareWhatWasLeft();
+
+        assertThat(differences(stored, "left")).containsExactly("not_in_books open");
+        assertThat(count("provider_observations WHERE provider_refund_id = 're_left'"))
+                .isOne();
+    }
+
+    private long crashAfterFirstLine(String text, int lines, String firstId) {
+        var content =
+                new SettlementFile.Content("cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11));
+        long id = files.begin(content, "ann").id();
+        files.add(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
+        fixture.sql
+                .sql("UPDATE settlement_files SET progress_at = progress_at - INTERVAL 2 MINUTE WHERE id = " + id)
+                .update();
+        return id;
+    }
+
+    private void book(String name, String state, Money amount, int daysAgo) throws SQLException {
+        try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
+            books.payment(name, "pi_" + name, amount);
+            books.refund(name, "re_" + name, state, amount, ago(daysAgo));
+        }
+    }
+
+    private long bring(String lines) {
+        return ann.bring("cards", HEADER + lines);
+    }
+
+    private JsonNode statement(long file, String query) {
+        return fixture.as("vera").get(PATH + file + "/statement" + query).body();
+    }
+
+    private List<String> differences(long file, String prefix) {
+        return statement(file, "")
+                .required("differences")
+                .valueStream()
+                .filter(found -> found.path("provider_refund_id").asString().startsWith("re_" + prefix))
+                .map(found ->
+                        found.path("name").asString() + (found.path("open").asBoolean() ? " open" : ""))
+                .toList();
+    }
+
+    private long count(String from) {
+        return fixture.sql.sql("SELECT COUNT(*) FROM " + from).query(Long.class).single();
+    }
+
+    private static String refund(String entry, String name, int daysAgo) {
+        return entry + "," + time(daysAgo) + ",refund,re_" + name + ",-10.00,eur\n";
+    }
+
+    private static String charge(int daysAgo) {
+        return "txn_charge" + daysAgo + "," + time(daysAgo) + ",charge,ch_1,50.00,eur\n";
+    }
+
+    private static String time(int daysAgo) {
+        return ago(daysAgo).toString().replace('T', ' ').replace("Z", "");
+    }
+
+    private static Instant ago(int days) {
+        return NOW.minus(Duration.ofDays(days));
+    }
+}

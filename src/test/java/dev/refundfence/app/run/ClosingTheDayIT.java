@@ -1,0 +1,108 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.workflow.contract.RefundOrder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What Stripe's report, which has no column for our key, sets off on a running stack. */
+@Tag("service")
+@Tag("shared-stack")
+class ClosingTheDayIT {
+
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final String SCOPE = "review-shop";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // Lets commands find the stack until JUnit closes it.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
+        capture("unheard");
+        STRIPE.injectFaults("pi_unheard", StandInStripe.Fault.REPLY_IS_LOST);
+        STRIPE.hideRefunds("pi_unheard", 1);
+        STRIPE.beforeAnswering(
+                "pi_unheard",
+                () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateFirstSend("unheard", "1 DAY")));
+        SHOP.refunds().request(RefundOrder.of(SCOPE, "unheard", "pay-unheard", 1500, "EUR"));
+        SHOP.awaitState("unheard", "manual_review");
+        Path report = report("unheard", "refund", "-15.00");
+
+        refunds("reconcile", "stripe", report);
+
+        SHOP.awaitState("unheard", "succeeded");
+        assertThat(SHOP.attempts("unheard"))
+                .containsOnlyOnce("send unknown")
+                .filteredOn(call -> call != null && call.startsWith("send"))
+                .hasSize(1);
+        assertThat(STRIPE.moved("pi_unheard")).containsExactly(1500L);
+        assertThat(refunds("reconcile", "stripe", report))
+                .containsPattern("15.00 EUR \\(1\\)")
+                .endsWith("Nothing is open.\nexit 0");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void line_that_agrees_causes_no_look_up_and_a_return_is_confirmed_and_booked() throws IOException {
+        capture("agreed");
+        SHOP.refunds().request(RefundOrder.of(SCOPE, "agreed", "pay-agreed", 1500, "EUR"));
+        SHOP.awaitState("agreed", "succeeded");
+
+        assertThat(refunds("reconcile", "stripe", report("agreed", "refund", "-15.00")))
+                .endsWith("exit 0");
+        assertThat(SHOP.evidence("agreed")).noneMatch(evidence -> evidence.startsWith("settlement"));
+
+        STRIPE.setStatus("pi_agreed", "failed");
+        Path returned = report("agreed", "refund_failure", "15.00");
+        refunds("reconcile", "stripe", returned);
+
+        SHOP.awaitState("agreed", "returned");
+        assertThat(refunds("reconcile", "stripe", returned))
+                .contains("[came_back]: 1, of which 0 open")
+                .endsWith("exit 0");
+    }
+
+    private static void capture(String name) {
+        STRIPE.capture("pi_" + name, 3000, "eur");
+        SHOP.register(
+                "pay-" + name, new Payment.At("stripe", StripeAccount.NAME, "pi_" + name), new Money(3000, "EUR"));
+    }
+
+    private Path report(String name, String category, String gross) throws IOException {
+        return Files.writeString(
+                folder.resolve(category + ".csv"),
+                "balance_transaction_id,currency,gross,reporting_category,source_id,charge_id,payment_intent_id\n"
+                        + String.join(
+                                ",",
+                                "txn_" + name + category,
+                                "eur",
+                                gross,
+                                category,
+                                id(name),
+                                "ch_" + name,
+                                "pi_" + name));
+    }
+
+    private static String id(String name) {
+        return STRIPE.event("evt", "refund.updated", "pi_" + name).replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
+    }
+}

@@ -1,0 +1,203 @@
+package dev.refundfence.app.settlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.TextFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What is read of each format, and what is refused before anything is stored. */
+class FileCheckTest {
+
+    private static final String KEY = "abcdefgh23456789";
+
+    private static final Map<SettlementFormat, String> FILES = Map.of(
+            SettlementFormat.PLAIN, """
+            provider_refund_id,amount_minor,currency,status
+            re_1,2500,EUR,succeeded
+            """,
+            SettlementFormat.STRIPE, """
+            "balance_transaction_id","created_utc","currency","gross","fee","reporting_category","source_id","charge_id","account_id"
+            "txn_1","2026-12-20 08:26:29","eur","119.00","1.92","charge","ch_1","ch_1","Shop"
+            "txn_2","2026-12-23 09:26:31","eur","-25.00","0.00","refund","re_1","ch_1","Shop"
+            "txn_3","2026-12-24 09:26:31","jpy","700","0","refund_failure","re_2","ch_2","Shop"
+            """,
+            SettlementFormat.ADYEN, """
+            Merchant Account,Psp Reference,Creation Date,TimeZone,Type,Modification Reference,Gross Currency,Gross Debit (GC),Gross Credit (GC),Net Debit (NC),Modification Merchant Reference,Batch Number
+            Shop,8800000000000001,2026-12-23 10:00:00,CET,Refunded,8800000000000002,KWD,1.250,,3.81,abcdefgh23456789,7
+            Shop,8800000000000001,2026-12-23 11:00:00,CET,RefundFailed,8800000000000003,JPY,,700.00,,order 12,7
+            Shop,,2026-12-24 02:00:00,CET,MerchantPayout,"batch 7, Shop",,,,9.00,,7
+            """,
+            SettlementFormat.PAYPAL, """
+            "RH",2026/12/24 02:00:00 -0800,"A","Shop",011
+            "FH",01
+            "SH",2026/12/23 00:00:00 -0800,2026/12/23 23:59:59 -0800,"Shop",""
+            "CH","Transaction ID","Invoice ID","PayPal Reference ID","Transaction Event Code","Transaction Completion Date","Transaction Debit or Credit","Gross Transaction Amount","Gross Transaction Currency"
+            "SB","7RE1","abcdefgh23456789","5PAY","T1107",2026/12/23 08:00:00 -0800,"DR",70000,"JPY"
+            "SB","7FX1","","7RE1","T0200",2026/12/23 08:00:00 -0800,"DR",440,"EUR"
+            "SB","7GOT","","5BUY","T1107",2026/12/23 09:00:00 -0800,"CR",100,"EUR"
+            "FF",3
+            """);
+
+    @Test
+    void stripes_refunds_are_negative_and_its_period_begins_with_the_first_refund() throws IOException {
+        FileCheck check = check(SettlementFormat.STRIPE);
+
+        assertThat(lines(check))
+                .containsExactly("3 re_1 succeeded 25.00 EUR [ch_1] null", "4 re_2 returned 700 JPY [ch_2] null");
+        assertThat(period(check)).isEqualTo("2026-12-23T09:26:31Z 2026-12-24T09:26:31Z");
+    }
+
+    @Test
+    void adyens_refund_is_the_modification_with_its_gross_amount() throws IOException {
+        FileCheck check = check(SettlementFormat.ADYEN);
+
+        assertThat(lines(check))
+                .containsExactly(
+                        "2 8800000000000002 succeeded 1.250 KWD [8800000000000001] " + KEY,
+                        "3 8800000000000003 returned 700 JPY [8800000000000001] null");
+        assertThat(period(check)).isEqualTo("2026-12-23T09:00:00Z 2026-12-24T01:00:00Z");
+        assertThat(check.doubt()).isNull();
+    }
+
+    @Test
+    void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
+        FileCheck check = check(SettlementFormat.PAYPAL);
+
+        assertThat(lines(check)).containsExactly("5 7RE1 succeeded 700 JPY [5PAY] " + KEY);
+        assertThat(period(check)).isEqualTo("2026-12-23T08:00:00Z 2026-12-24T07:59:59Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            STRIPE | -25.00              | -25                 | line 3: gross is '-25' and must be like 1250.00; bring the file as it was downloaded
+            STRIPE | -25.00              | -25,00              | line 3: gross is '-25,00'
+            STRIPE | -25.00              | -1,025.00           | line 3: gross is '-1,025.00'
+            STRIPE | -25.00              | -2.500              | line 3: gross is '-2.500'
+            STRIPE | -25.00              | -2.5E+01            | line 3: gross is '-2.5E+01'
+            STRIPE | -25.00              | -0.00               | above zero
+            STRIPE | -25.00              | 25.00               | negative for a refund
+            STRIPE | "700"               | "700.50"            | smallest unit of JPY
+            STRIPE | "jpy"               | "yen"               | line 4: currency is 'yen'
+            STRIPE | 2026-12-23 09:26:31 | 23.12.2026 09:26    | line 3: created_utc is '23.12.2026 09:26'
+            STRIPE | 2026-12-23 09:26:31 | 2026-13-23 09:26:31 | line 3: created_utc
+            STRIPE | re_1                | txn_2               | begins with re_
+            STRIPE | source_id           | count               | missing columns: source_id. In Stripe's dashboard
+            STRIPE | "fee"               | "gross"             | repeated columns: gross
+            STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: it is of the account 'acct_2'
+            ADYEN  | 8800000000000002    | 8.8E+15             | an id with all its digits
+            ADYEN  | 1.250               | -1.250              | without a sign
+            ADYEN  | Shop,88             | Other,88            | it is of the account 'Other'
+            PAYPAL | 70000               | 700.00              | digits only
+            PAYPAL | 70000               | 70050               | smallest unit of JPY
+            PAYPAL | -0800,"Shop"        | -0800,"Other"       | it is of the account 'Other'
+            PAYPAL | "FF",3              | ~~                  | it is cut off
+            PAYPAL | "FF",3              | "FF",4              | counts '4' transactions, and it has 3
+            PAYPAL | "CH"                | "SC"                | the row CH
+            PAYPAL | "Invoice ID"        | Transactional Status | (TRR)
+            PLAIN  | re_1                | 8,8E+15             | it has 5 columns
+            PLAIN  | 2500                | 25.00               | line 2: amount_minor must be a whole number
+            PLAIN  | succeeded           | lost                | line 2: status must be
+            PLAIN  | provider_refund_id  | id                  | its first row is that of no settlement file
+            """)
+    void changed_value_is_refused_with_its_line_and_column(
+            SettlementFormat format, String right, String wrong, String refusal) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(format, FILES.get(format).replace(right, wrong)))
+                .withMessageContaining(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STRIPE,2", "ADYEN,1", "PAYPAL,4", "PLAIN,1"})
+    void line_that_is_there_twice_is_refused(SettlementFormat format, int index) {
+        String line = FILES.get(format).lines().toList().get(index) + "\n";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(format, FILES.get(format).replace(line, line + line)))
+                .withMessageContaining("line " + (index + 2) + ": it repeats line " + (index + 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
+    void report_of_another_provider_is_refused_and_the_plain_form_is_taken_by_all(SettlementFormat format)
+            throws IOException {
+        SettlementFormat other = format == SettlementFormat.ADYEN ? SettlementFormat.STRIPE : SettlementFormat.ADYEN;
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(other, FILES.get(format)))
+                .withMessageContaining("it is " + format.title() + ", and cards takes " + other.title());
+        assertThat(check(format, FILES.get(SettlementFormat.PLAIN)).sample()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void file_that_ends_within_a_row_is_refused(SettlementFormat format) {
+        String whole = FILES.get(format);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> check(format, whole.substring(0, whole.length() - 12)));
+    }
+
+    @Test
+    void adyens_report_without_its_closing_row_is_doubted() throws IOException {
+        String cut = FILES.get(SettlementFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
+
+        assertThat(check(SettlementFormat.ADYEN, cut).doubt()).contains("cut off");
+    }
+
+    @Test
+    void one_refund_on_very_many_lines_is_refused() {
+        String lines = IntStream.range(0, 11)
+                .mapToObj(i -> "txn_" + i + ",refund,re_1,-1.00,eur\n")
+                .collect(Collectors.joining());
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(
+                        SettlementFormat.STRIPE,
+                        "balance_transaction_id,reporting_category,source_id,gross,currency\n" + lines))
+                .withMessageContaining("line 12: the refund of line 2 is on more than 10 lines");
+    }
+
+    @Test
+    void example_of_the_documentation_is_a_settlement_file() throws IOException {
+        String example = Files.readString(Path.of(System.getProperty("refunds.home"), "examples/settlement.csv"));
+
+        assertThat(check(SettlementFormat.PLAIN, example).sample()).hasSize(58);
+    }
+
+    private static FileCheck check(SettlementFormat format) throws IOException {
+        return check(format, FILES.get(format));
+    }
+
+    private static FileCheck check(SettlementFormat configured, String text) throws IOException {
+        try (CsvFile csv =
+                new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))))) {
+            return new FileCheck(csv, new SettlementAccount("cards", "Shop/live", configured, Duration.ZERO));
+        }
+    }
+
+    private static List<String> lines(FileCheck check) {
+        return check.sample().stream()
+                .map(line -> line.line() + " " + line.providerRefundId() + " "
+                        + line.status().word() + " " + line.amount() + " " + line.providerPaymentIds() + " "
+                        + line.providerKey())
+                .toList();
+    }
+
+    private static String period(FileCheck check) {
+        return check.content("", "").periodFrom() + " " + check.content("", "").periodUntil();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.SchemaAccess;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.Set;
+import java.util.UUID;
+
+/** Writes refunds straight into the tables, because sending half a million would take hours. Closing stores them. */
+public final class SeededBooks implements AutoCloseable {
+
+    private static final int BATCH = 5_000;
+
+    private final String scope = "seeded-" + UUID.randomUUID();
+    private final String provider;
+    private final String account;
+    private final Connection connection;
+    private final PreparedStatement jobs;
+    private final PreparedStatement payments;
+    private int waiting;
+    private long bookedUpTo;
+
+    public SeededBooks(SchemaAccess schema, String provider, String account) throws SQLException {
+        this.provider = provider;
+        this.account = account;
+        String url = schema.url() + (schema.url().contains("?") ? "&" : "?") + "rewriteBatchedStatements=true";
+        connection = DriverManager.getConnection(url, schema.user(), schema.password());
+        jobs = connection.prepareStatement("INSERT INTO refund_jobs (scope, operation_key, payment_id, provider,"
+                + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, review_reason,"
+                + " created_at, updated_at, closed_at, request_hash, priority, next_action)"
+                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 3, 'reconcile')");
+        payments = connection.prepareStatement("INSERT INTO payments (scope, payment_id, provider, provider_account,"
+                + " provider_payment_id, currency, captured_minor, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
+    }
+
+    /** {@code key} is the operation key, our key at the provider and the payment's id. A return is booked at {@code at} too. */
+    public void refund(String key, String providerRefundId, String state, Money amount, Instant at)
+            throws SQLException {
+        boolean inReview = state.equals("manual_review");
+        LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
+        add(
+                jobs,
+                scope,
+                key,
+                key,
+                provider,
+                account,
+                key,
+                amount.minor(),
+                amount.currency(),
+                state,
+                Set.of("succeeded", "returned").contains(state) ? providerRefundId : null,
+                inReview ? "outcome_unknown" : null,
+                time,
+                time,
+                inReview ? null : time);
+        if (++waiting == BATCH) {
+            flush();
+        }
+    }
+
+    /** Only a refund that gets evidence needs its payment. */
+    public void payment(String key, String providerPaymentId, Money captured) throws SQLException {
+        add(
+                payments,
+                scope,
+                key,
+                provider,
+                account,
+                providerPaymentId,
+                captured.currency(),
+                captured.minor(),
+                LocalDateTime.now(ZoneOffset.UTC));
+    }
+
+    private static void add(PreparedStatement statement, Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        statement.addBatch();
+    }
+
+    private void flush() throws SQLException {
+        payments.executeBatch();
+        jobs.executeBatch();
+        waiting = 0;
+        try (Statement sql = connection.createStatement()) {
+            String added = " FROM refund_jobs FORCE INDEX (ix_refund_jobs_scope) WHERE scope = '" + scope
+                    + "' AND id > " + bookedUpTo;
+            sql.execute("INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency,"
+                    + " provider_refund_id, completed_at, returned_at) SELECT id, scope, payment_id, amount_minor,"
+                    + " currency, provider_refund_id, closed_at, IF(state = 'returned', closed_at, NULL)" + added
+                    + " AND provider_refund_id IS NOT NULL");
+            try (var last = sql.executeQuery("SELECT MAX(id)" + added)) {
+                last.next();
+                bookedUpTo = Math.max(bookedUpTo, last.getLong(1));
+            }
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (connection) {
+            flush();
+        }
+    }
+}
