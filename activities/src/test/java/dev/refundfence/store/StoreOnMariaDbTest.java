@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import dev.refundfence.activity.OutsideRefundsTest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.TransactionTest;
 import dev.refundfence.store.intake.CancellationsTest;
@@ -72,6 +73,9 @@ class StoreOnMariaDbTest {
 
     @Nested
     class PaidAnotherWay extends PaidAnotherWayTest {}
+
+    @Nested
+    class OutsideRefunds extends OutsideRefundsTest {}
 
     @Nested
     class Evidence extends EvidenceRuleTest {}

@@ -57,6 +57,7 @@ final class SharedStack {
                                         "review-shop",
                                         "victim",
                                         "cases",
+                                        "by-hand",
                                         "disputes",
                                         "approvals",
                                         "thief"))

@@ -36,6 +36,8 @@ public sealed interface BeginAnswer {
         DISPUTED,
         /** Money was given back in another way, and the payment no longer covers its open refunds. */
         EXCEEDS_REFUNDABLE,
+        /** A refund made elsewhere may have paid the same debt. The detail begins with this code and names that refund. */
+        REFUNDED_OUTSIDE,
         /** An earlier send is open, and the provider may have expired its key. */
         KEY_TOO_OLD,
         /** The remaining lease is shorter than the call's time-outs. */

@@ -150,6 +150,9 @@ public final class RefundPolicy {
         if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
             return new Review(ReviewReason.REQUEST_ALTERED, why);
         }
+        if (notSent.why().startsWith(BeginAnswer.Reason.REFUNDED_OUTSIDE.word())) {
+            return new Review(ReviewReason.REFUNDED_OUTSIDE, why);
+        }
         if (facts.openSends().isEmpty() && notSent.why().equals(DISPUTE_LOST)) {
             return new Fail(DISPUTE_LOST);
         }

@@ -22,6 +22,8 @@ public enum ReviewReason {
     PAYMENT_DISPUTED,
     /** Money was given back in another way while the refund waited, and too little is left for it. */
     EXCEEDS_REFUNDABLE,
+    /** A refund made elsewhere may have paid the same debt, so no send may begin. */
+    REFUNDED_OUTSIDE,
     /** The provider declined every send because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */

@@ -147,6 +147,10 @@ enum PolicyRow {
             at once           | claim-send 0                  | exceeds | usual | 1 | review exceeds_refundable
             after a refusal   | send 0 declined, claim-send 1 | exceeds | usual | 2 | review exceeds_refundable
             """),
+    NOT_SENT_OUTSIDE("NotSent", "a refund made elsewhere may have paid the same debt", "review refunded_outside", """
+            at once  | claim-send 0                 | outside | usual | 1 | review refunded_outside
+            a resend | send 0 unknown, claim-send 1 | outside | usual | 2 | review refunded_outside
+            """),
     NOT_SENT_DISPUTED(
             "NotSent",
             "`unknown-for` has passed, no send is open, the payment is disputed",

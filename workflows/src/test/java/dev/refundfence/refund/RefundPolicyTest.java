@@ -99,6 +99,7 @@ class RefundPolicyTest {
             case "altered" -> new NotSent("request_altered");
             case "disputed" -> new NotSent("disputed");
             case "lost" -> new NotSent("dispute_lost");
+            case "outside" -> new NotSent("refunded_outside: 30.00 EUR");
             case "exceeds" -> new NotSent("exceeds_refundable");
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

@@ -139,8 +139,12 @@ public final class FencedCalls {
             return new Refused(Reason.PAUSED, LostCommits.DATABASE_CHANGED);
         }
         Reason stopped = Holds.refusal(refund);
-        if (stopped != null) {
+        if (stopped != null && stopped != Reason.EXCEEDS_REFUNDABLE) {
             return new Refused(stopped);
+        }
+        Refused outside = OutsideHold.refusal(refund, stopped != null);
+        if (outside != null) {
+            return outside;
         }
         // Checked here, because backoff, the gate and pauses can delay a call for any time after it was decided.
         return history.facts(refund.row).isKeyTooOld(contract, refund.now()) ? new Refused(Reason.KEY_TOO_OLD) : null;

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param now the database's time
  * @param disputeLostAt when we learnt of the payment's newest lost dispute; null if it has none
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
+ * @param hasOutsideMoney whether money has left the payment other than by our refunds
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
  * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
@@ -43,6 +44,7 @@ public record RefundHistory(
         boolean disputed,
         @Nullable Instant disputeLostAt,
         boolean exceeded,
+        boolean hasOutsideMoney,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
         boolean serverChanged,
@@ -57,7 +59,8 @@ public record RefundHistory(
     // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
     // Claims of kind `weigh` are from before migration 12, and made no call.
     private static final String QUERY = """
-            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.dispute_lost_at, p.excess_minor, s.changed_at,
+            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.dispute_lost_at, p.excess_minor,
+                p.outside_minor, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.heard, a.detail, a.retry_after_ms,
@@ -100,6 +103,7 @@ public record RefundHistory(
                 rows.getBoolean("disputed"),
                 timeOrNull(rows, "dispute_lost_at"),
                 rows.getLong("excess_minor") > 0,
+                rows.getLong("outside_minor") > 0,
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
                 rows.getBoolean("server_changed"),

@@ -121,6 +121,7 @@ public final class Balances {
         if (!tryToShift(sql, job, reserved, counted, " AND outside_minor = 0")) {
             shift(sql, job, reserved, counted);
             OutsideMoney.adopt(sql, job);
+            OutsideMoney.reportIfExceeded(sql, job.getScope(), job.getPaymentId());
         }
         return moved;
     }

@@ -8,13 +8,18 @@ import dev.refundfence.schema.tables.records.OutsideMoneyRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.outbox.RefundEvent;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +138,9 @@ public final class OutsideMoney {
         row.store();
         Balances.shiftOutside(sql, scope, paymentId, counted(row) - countedBefore);
         publish(sql, payment, row, before);
+        if (entry.state().isPublished()) {
+            reportIfExceeded(sql, scope, paymentId);
+        }
         return true;
     }
 
@@ -156,6 +164,19 @@ public final class OutsideMoney {
             RefundEvent.publish(sql, "outside.booked", payment.getProvider(), row);
         } else if (wasPublished && !state.counts()) {
             RefundEvent.publish(sql, "outside.reversed", payment.getProvider(), row);
+        }
+    }
+
+    /** Raises the alert if more is gone than was captured. Reservations and hints are not gone yet. */
+    static void reportIfExceeded(DSLContext sql, String scope, String paymentId) {
+        Field<BigDecimal> gone = DSL.field(DSL.select(DSL.sum(OUTSIDE_MONEY.COUNTED_MINOR))
+                .from(OUTSIDE_MONEY)
+                .where(of(scope, paymentId), COUNTS, OUTSIDE_MONEY.STATE.ne(State.REPORTED.word())));
+        if (sql.fetchExists(
+                PAYMENTS,
+                Balances.is(scope, paymentId),
+                PAYMENTS.REFUNDED_MINOR.plus(gone).gt(PAYMENTS.CAPTURED_MINOR))) {
+            Transactions.reportAfterCommit(sql, new MetricEvent.Exceeded());
         }
     }
 

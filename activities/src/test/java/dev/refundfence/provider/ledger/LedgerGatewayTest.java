@@ -26,11 +26,13 @@ import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,5 +206,24 @@ class LedgerGatewayTest {
     void debit_that_would_change_an_address_is_no_payment() {
         assertThatIllegalArgumentException().isThrownBy(() -> LedgerPayment.of("wallet/.."));
         assertThat(LedgerPayment.of("wallet/..1").debitTx()).isEqualTo("..1");
+    }
+
+    @Test
+    void any_refund_is_found_by_its_id_but_no_debit_and_no_other_address() throws IOException {
+        String id = PROVIDER_KEY.value();
+        try (RawServer server = new RawServer(
+                RawServer.answering(200, LedgerOrders.entry("OK", 1400)),
+                RawServer.answering(200, LedgerOrders.entry("OK", 0).replace("REFUND", "DEBIT")),
+                RawServer.answering(404, LedgerOrders.problem(404, "not_found")))) {
+            ProviderGateway ledger = gateway(server.address());
+
+            assertThat(ledger.find(id).reports().getFirst().refund())
+                    .isEqualTo(new ReportedRefund(
+                            id, List.of("wallet-1/debit-1"), new Money(1400, "TWD"), ReportedRefund.Status.SUCCEEDED));
+            assertThat(ledger.find(id).reports()).isEmpty();
+            assertThat(ledger.find(id).outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+            ledger.find("../accounts/wallet-1");
+            assertThat(server.requests()).hasSize(3);
+        }
     }
 }

@@ -23,6 +23,7 @@ import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReportedRefund;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -209,7 +210,28 @@ class StripeGatewayTest {
                 .isNull();
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             gateway(server.address()).lookUp(StripeOrders.known(id), Way.PROVIDER_ID);
+            gateway(server.address()).find(id);
             assertThat(server.requests()).isEmpty();
+        }
+    }
+
+    @Test
+    void any_refund_is_found_by_its_id_and_only_stripe_itself_can_deny_one() throws IOException {
+        try (RawServer server = new RawServer(
+                answering(200, refund("requires_action")),
+                answering(200, refund("succeeded")),
+                answering(404, StripeOrders.error("invalid_request_error", "resource_missing", "id")),
+                answering(404, "<html>"))) {
+            StripeGateway stripe = gateway(server.address());
+
+            assertThat(stripe.find("re_1").reports().getFirst().refund())
+                    .isEqualTo(new ReportedRefund(
+                            "re_1", List.of("pi_1", "ch_1"), new Money(1500, "EUR"), ReportedRefund.Status.PENDING));
+            assertThat(stripe.find("re_2").reports())
+                    .as("the reply shows another refund")
+                    .isEmpty();
+            assertThat(stripe.find("re_2").outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+            assertThat(stripe.find("re_2").outcome()).isInstanceOf(Unknown.class);
         }
     }
 }

@@ -1,0 +1,154 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderContract.LookupPromise;
+import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A provider with one payment and a dashboard. It honours keys but checks no balance, so that every refund too many shows. */
+class DashboardProvider implements ProviderGateway {
+    static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(
+            new LookupPromise(List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1));
+
+    /** How much a report says. */
+    enum Form {
+        FULL,
+        WITHOUT_KEY,
+        THIN
+    }
+
+    /** A refund at the provider; {@code key} is null if it was made in the dashboard. */
+    static final class Refund {
+        final String id;
+        final String key;
+        final long minor;
+        Status status = Status.SUCCEEDED;
+
+        Refund(String id, String key, long minor) {
+            this.id = id;
+            this.key = key;
+            this.minor = minor;
+        }
+
+        long gone() {
+            return status == Status.FAILED ? 0 : minor;
+        }
+    }
+
+    final String name;
+    final List<Refund> refunds = new ArrayList<>();
+
+    /** {@code name} is that of its account and of its payment. */
+    DashboardProvider(String name) {
+        this.name = name;
+    }
+
+    Refund make(String key, long minor) {
+        refunds.add(new Refund("re-" + name + "-" + refunds.size(), key, minor));
+        return refunds.getLast();
+    }
+
+    /** Null if no request with that key has arrived. */
+    Refund withKey(String key) {
+        return refunds.stream()
+                .filter(refund -> key.equals(refund.key))
+                .findAny()
+                .orElse(null);
+    }
+
+    Refund withId(String id) {
+        return refunds.stream().filter(refund -> id.equals(refund.id)).findAny().orElse(null);
+    }
+
+    ProviderEvent event(Refund refund, Form form) {
+        return form == Form.THIN
+                ? ProviderEvent.changed(UUID.randomUUID().toString(), refund.id)
+                : event(UUID.randomUUID().toString(), refund, refund.status, form);
+    }
+
+    ProviderEvent event(String id, Refund refund, Status status, Form form) {
+        Money amount = new Money(refund.minor, "EUR");
+        ReportedRefund reported = new ReportedRefund(refund.id, List.of("charge-" + name, name), amount, status);
+        return new ProviderEvent(
+                id,
+                new ProviderEvent.About(form == Form.FULL ? refund.key : null, refund.id),
+                order -> reported.outcome(),
+                new Reply(status.name(), amount, "{}"),
+                reported);
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return CONTRACT;
+    }
+
+    @Override
+    public String account() {
+        return name;
+    }
+
+    @Override
+    public String render(CallOrder order) {
+        return "refund " + order.providerKey();
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        String key = order.providerKey().value();
+        return reply(withKey(key) == null ? make(key, order.amount().minor()) : withKey(key));
+    }
+
+    @Override
+    public ProviderResult lookUp(CallOrder order, Way way) {
+        if (way == Way.PROVIDER_ID) {
+            return reply(withId(order.providerRefundId()));
+        }
+        List<Listing.ListedRefund> listed = refunds.stream()
+                .map(refund -> new Listing.ListedRefund(
+                        refund.id,
+                        refund.key,
+                        new Money(refund.minor, "EUR"),
+                        null,
+                        reply(refund).outcome(),
+                        null,
+                        event(refund.id, refund, refund.status, Form.FULL)))
+                .toList();
+        return Listing.read(
+                order,
+                1,
+                cursor -> new HttpResult.Replied(200, null, ""),
+                body -> new Listing.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),
+                error -> silence());
+    }
+
+    @Override
+    public ProviderResult find(String id) {
+        return withId(id) == null
+                ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), null)
+                : ProviderResult.found(id, event(withId(id), Form.FULL));
+    }
+
+    static ProviderResult silence() {
+        return new ProviderResult(new ProviderOutcome.Unknown("timeout"), null);
+    }
+
+    private ProviderResult reply(Refund refund) {
+        ProviderEvent event = event(refund, Form.FULL);
+        return new ProviderResult(event.refund().outcome(), event.reply());
+    }
+}
