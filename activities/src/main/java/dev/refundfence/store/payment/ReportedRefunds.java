@@ -11,10 +11,13 @@ import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.ReportedRefundsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.payment.OutsideMoney.Entry;
 import dev.refundfence.store.payment.OutsideMoney.Kind;
 import dev.refundfence.store.payment.OutsideMoney.State;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -85,25 +88,33 @@ public record ReportedRefunds(DSLContext sql, String provider, String account) {
     // The update changes nothing. It takes the exclusive lock at once, where INSERT IGNORE would take a shared one and
     // deadlock.
     private void insertMissing(List<ReportedRefund> hints, String source, @Nullable Long observationId) {
-        var insert = sql.insertQuery(REPORTED_REFUNDS);
+        List<@Nullable Object> values = new ArrayList<>();
         for (ReportedRefund hint : hints.stream()
                 .sorted(Comparator.comparing(ReportedRefund::providerRefundId))
                 .toList()) {
-            ReportedRefundsRecord row = new ReportedRefundsRecord();
-            row.setProvider(provider);
-            row.setProviderAccount(account);
-            row.setProviderRefundId(hint.providerRefundId());
-            setPaymentIds(row, hint.providerPaymentIds());
-            setAmount(row, hint.amount());
-            row.setState((hint.status() == Status.FAILED ? State.REVERSED : State.REPORTED).word());
-            row.setFailureReported(hint.status() == Status.FAILED);
-            row.setSource(source);
-            row.setObservationId(observationId);
-            insert.addRecord(row);
+            List<String> ids = hint.providerPaymentIds();
+            Money amount = hint.amount();
+            boolean failed = hint.status() == Status.FAILED;
+            values.addAll(List.of(
+                    provider,
+                    account,
+                    hint.providerRefundId(),
+                    (failed ? State.REVERSED : State.REPORTED).word(),
+                    failed,
+                    source));
+            values.add(ids.isEmpty() ? null : ids.getFirst());
+            values.add(ids.size() < 2 ? null : ids.getLast());
+            values.add(amount == null ? null : amount.minor());
+            values.add(amount == null ? null : amount.currency());
+            values.add(observationId);
         }
-        insert.onDuplicateKeyUpdate(true);
-        insert.addValueForUpdate(REPORTED_REFUNDS.ATTEMPT, REPORTED_REFUNDS.ATTEMPT);
-        insert.execute();
+        PlainSql.execute(
+                sql,
+                "INSERT INTO reported_refunds (provider, provider_account, provider_refund_id, state, failure_reported, source,"
+                        + " provider_payment_id, other_payment_id, amount_minor, currency, observation_id) VALUES "
+                        + String.join(", ", Collections.nCopies(hints.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"))
+                        + " ON DUPLICATE KEY UPDATE attempt = attempt",
+                values.toArray());
     }
 
     private static void merge(ReportedRefundsRecord row, ReportedRefund hint, String source) {
