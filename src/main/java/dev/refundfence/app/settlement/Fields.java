@@ -94,9 +94,8 @@ final class Fields {
 
     static Instant time(String name, String text, ZoneOffset offset) {
         Matcher time = TIME.matcher(text);
-        String fault = name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + AS_DOWNLOADED;
         if (!time.matches()) {
-            throw new IllegalArgumentException(fault);
+            throw new IllegalArgumentException(noTime(name, text));
         }
         try {
             return LocalDateTime.of(
@@ -108,8 +107,12 @@ final class Fields {
                             number(time, 6))
                     .toInstant(time.group(7) == null ? offset : ZoneOffset.of(time.group(7)));
         } catch (DateTimeException noSuchTime) {
-            throw new IllegalArgumentException(fault, noSuchTime);
+            throw new IllegalArgumentException(noTime(name, text), noSuchTime);
         }
+    }
+
+    private static String noTime(String name, String text) {
+        return name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + AS_DOWNLOADED;
     }
 
     static IllegalArgumentException wrong(CsvRow row, String column, String rule) {

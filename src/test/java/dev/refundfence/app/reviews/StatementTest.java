@@ -23,6 +23,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,13 +90,14 @@ class StatementTest {
     @Test
     void since_leaves_out_what_is_older_in_the_file_and_in_the_books() throws SQLException {
         book("since-booked", "succeeded", TEN_EUROS, 14);
-        long file = bring(refund("txn_s", "since-unknown", 15) + charge(10));
+        book("since-agreeing", "succeeded", TEN_EUROS, 15);
+        long file = bring(refund("txn_s", "since-unknown", 15) + refund("txn_t", "since-agreeing", 15) + charge(10));
         assertThat(differences(file, "since")).containsExactly("not_in_books open", "missing open");
 
         JsonNode later = statement(file, "?since=" + LocalDate.ofInstant(ago(12), ZoneOffset.UTC));
 
         assertThat(later.path("differences").toString()).doesNotContain("re_since");
-        assertThat(later.path("refunds_before_since").asLong()).isOne();
+        assertThat(later.path("refunds_before_since").asLong()).isEqualTo(2);
         assertThat(ann.get(PATH + file + "/statement?since=yesterday").brief()).isEqualTo("400 parameter_invalid");
     }
 
@@ -103,6 +106,7 @@ class StatementTest {
             throws SQLException {
         book("yen", "succeeded", new Money(1_600, "JPY"), 2);
 
+        bring(charge(3) + refund("txn_yen", "yen", 2));
         long file = bring(refund("txn_yen", "yen", 2));
 
         assertThat(differences(file, "yen")).isEmpty();
@@ -117,6 +121,19 @@ class StatementTest {
         bring("txn_back," + time(1) + ",refund_failure,re_undone,10.00,eur\n");
 
         assertThat(differences(paid, "undone")).containsExactly("came_back");
+    }
+
+    @Test
+    void refund_whose_lines_are_in_two_batches_is_one_difference() throws SQLException {
+        book("far", "succeeded", TEN_EUROS, 2);
+        String between = IntStream.range(0, SettlementFiles.BATCH / 2)
+                .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
+                        + ",10.00,eur\n")
+                .collect(Collectors.joining());
+
+        long file = bring(refund("txn_far1", "far", 2) + between + refund("txn_far2", "far", 2));
+
+        assertThat(differences(file, "far")).containsExactly("twice open");
     }
 
     @Test

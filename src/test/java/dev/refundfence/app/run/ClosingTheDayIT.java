@@ -81,6 +81,19 @@ class ClosingTheDayIT {
                 .endsWith("exit 0");
     }
 
+    @Test
+    void refund_made_in_the_dashboard_is_booked_and_then_no_difference() throws IOException {
+        capture("dashboard");
+        STRIPE.refundByHand("pi_dashboard", 700);
+        Path report = report("dashboard", "refund", "-7.00");
+
+        SHOP.awaitZero(
+                "open differences", () -> refunds("reconcile", "stripe", report).endsWith("exit 0") ? 0 : 1);
+
+        assertThat(refunds("orphans", "--json")).doesNotContain("\"" + id("dashboard") + "\"");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
     private static void capture(String name) {
         STRIPE.capture("pi_" + name, 3000, "eur");
         SHOP.register(

@@ -5,44 +5,100 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ObjLongConsumer;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jooq.DSLContext;
 import org.jooq.Record;
+import org.jspecify.annotations.Nullable;
 
 /** Puts each refund of a stored file next to its lines in the account's other files, and next to the books. */
 record Comparison(Transactions transactions, SettlementFile file) {
 
-    /** Passes on each refund of the file once, with the number of lines read so far. No transaction is open meanwhile. */
-    void forEachBatch(ObjLongConsumer<List<ComparedRefund>> action) {
-        long after = 0;
-        long linesDone = 0;
+    // Nearly every line is the only payout of a refund that is booked with its amount. The server adds those up as
+    // line 0, and returns each other line. This is only a short cut: ComparedRefund would find no difference either.
+    private static final String SORT_OUT = """
+            SELECT IF(j.state = 'succeeded' AND l.status = 'succeeded'
+                    AND r.amount_minor = l.amount_minor AND r.currency = l.currency AND (l.at IS NULL OR l.at >= ?)
+                    AND NOT EXISTS (SELECT 1 FROM settlement_lines o FORCE INDEX (ix_settlement_lines_refund)
+                        WHERE o.provider_refund_id = l.provider_refund_id AND (o.file_id <> l.file_id OR o.line <> l.line)
+                        AND (o.file_id = l.file_id OR o.status <> l.status OR o.entry <> l.entry)),
+                0, l.line) AS to_compare,
+                l.currency, COUNT(*), SUM(l.amount_minor), MIN(r.completed_at), MIN(l.provider_refund_id), MAX(l.line)
+            FROM (SELECT * FROM settlement_lines FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY line LIMIT ?) l
+            LEFT JOIN refund_jobs j FORCE INDEX (uk_refund_jobs_provider_refund_id)
+                ON j.provider = ? AND j.provider_account = ? AND j.provider_refund_id = l.provider_refund_id
+            LEFT JOIN payment_refunds r ON r.job_id = j.id
+            GROUP BY to_compare, l.currency""";
+
+    /** Refunds of one currency about which file and books agree. */
+    record Agreeing(String currency, Statement.Sum sum, Instant firstBooking) {}
+
+    /** Consecutive lines of the file. {@code linesDone} counts them and all before. */
+    record Batch(List<Agreeing> agreeing, List<ComparedRefund> others, long lastLine, long linesDone) {}
+
+    /**
+     * Passes on each refund of the file once. No transaction is open meanwhile. Lines from before {@code since}, which may
+     * be null, are never among the agreeing ones.
+     */
+    void forEachBatch(@Nullable Instant since, Consumer<Batch> action) {
+        Batch batch = new Batch(List.of(), List.of(), 0, 0);
         while (true) {
-            long from = after;
-            Map<Long, String> ids =
-                    transactions.read(sql -> sql.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
-                            .from(SETTLEMENT_LINES.forceIndex("PRIMARY"))
-                            .where(SETTLEMENT_LINES.FILE_ID.eq(file.id()))
-                            .and(SETTLEMENT_LINES.LINE.gt(from))
-                            .orderBy(SETTLEMENT_LINES.LINE)
-                            .limit(SettlementFiles.BATCH)
-                            .fetchMap(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID));
-            if (ids.isEmpty()) {
+            Batch before = batch;
+            batch = transactions.read(sql -> next(sql, before, Objects.requireNonNullElse(since, Instant.EPOCH)));
+            if (batch.linesDone() == before.linesDone()) {
                 return;
             }
-            linesDone += ids.size();
-            // A refund with lines in several batches belongs to the batch of its first line.
-            action.accept(
-                    transactions.read(sql -> of(sql, List.copyOf(ids.values()))).stream()
-                            .filter(refund -> refund.here().getFirst().line() > from)
-                            .toList(),
-                    linesDone);
-            after = ids.keySet().stream().mapToLong(Long::longValue).max().orElseThrow();
+            action.accept(batch);
         }
+    }
+
+    private Batch next(DSLContext sql, Batch before, Instant since) {
+        PlainSql.Rows<Batch> reader = rows -> {
+            List<Agreeing> agreeing = new ArrayList<>();
+            List<String> ids = new ArrayList<>();
+            long lastLine = 0;
+            long linesDone = before.linesDone();
+            do {
+                if (rows.getLong(1) == 0) {
+                    agreeing.add(new Agreeing(
+                            rows.getString(2),
+                            new Statement.Sum(rows.getLong(3), rows.getLong(4)),
+                            rows.getObject(5, LocalDateTime.class).toInstant(ZoneOffset.UTC)));
+                } else {
+                    ids.add(rows.getString(6));
+                }
+                linesDone += rows.getLong(3);
+                lastLine = Math.max(lastLine, rows.getLong(7));
+            } while (rows.next());
+            // A refund with lines in several batches belongs to the batch of its first line.
+            List<ComparedRefund> others = ids.isEmpty()
+                    ? List.of()
+                    : of(sql, ids).stream()
+                            .filter(refund -> refund.here().getFirst().line() > before.lastLine())
+                            .toList();
+            return new Batch(agreeing, others, lastLine, linesDone);
+        };
+        return Objects.requireNonNullElse(
+                PlainSql.query(
+                        sql,
+                        SORT_OUT,
+                        reader,
+                        since,
+                        file.id(),
+                        before.lastLine(),
+                        SettlementFiles.BATCH,
+                        file.content().provider(),
+                        file.content().account()),
+                before);
     }
 
     /** The refunds with these ids that the file has. */

@@ -153,9 +153,9 @@ public final class SettlementFiles {
     public void compare(SettlementFile file, Consumer<RefundKey> wake) {
         EvidenceSource source =
                 new EvidenceSource(file.content().provider(), file.content().account(), false);
-        new Comparison(transactions, file).forEachBatch((refunds, linesDone) -> {
+        new Comparison(transactions, file).forEachBatch(null, batch -> {
             List<SettlementLine> others = new ArrayList<>();
-            for (ComparedRefund refund : refunds) {
+            for (ComparedRefund refund : batch.others()) {
                 if (!refund.isOpen()) {
                     continue;
                 }
@@ -167,7 +167,8 @@ public final class SettlementFiles {
                 }
             }
             inbox.storeUnmatched(source, others);
-            transactions.write(sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+            transactions.write(
+                    sql -> progress(sql, file.id(), batch.linesDone(), SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
         transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)

@@ -52,9 +52,10 @@ public final class Statements {
     public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
         Tally tally = new Tally();
-        new Comparison(transactions, file).forEachBatch((refunds, linesDone) -> {
+        new Comparison(transactions, file).forEachBatch(since, batch -> {
+            batch.agreeing().forEach(tally::add);
             List<Difference> found = new ArrayList<>();
-            for (ComparedRefund refund : refunds) {
+            for (ComparedRefund refund : batch.others()) {
                 if (since != null
                         && refund.here().stream()
                                 .allMatch(line -> line.at() != null && line.at().isBefore(since))) {
