@@ -1,5 +1,6 @@
 -- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all
 -- evidence from it is stored. period_from and period_until are null for a file without dates.
+-- overruled is the doubt in spite of which the file was taken.
 CREATE TABLE settlement_files (
     id               BIGINT       NOT NULL AUTO_INCREMENT,
     provider         VARCHAR(32)  NOT NULL,
@@ -10,6 +11,7 @@ CREATE TABLE settlement_files (
     refund_lines     BIGINT       NOT NULL,
     period_from      DATETIME(6)  NULL,
     period_until     DATETIME(6)  NULL,
+    overruled        VARCHAR(300) NULL,
     brought_by       VARCHAR(128) NOT NULL,
     brought_at       DATETIME(6)  NOT NULL,
     lines_done       BIGINT       NOT NULL DEFAULT 0,
@@ -39,16 +41,19 @@ CREATE TABLE settlement_lines (
 
 CREATE INDEX ix_settlement_lines_refund ON settlement_lines (provider_refund_id);
 
--- Differences that a person has explained. Append-only.
+-- Differences that a person has explained. digest covers the facts that they saw. Append-only.
 CREATE TABLE settlement_explanations (
+    id                 BIGINT       NOT NULL AUTO_INCREMENT,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
     provider_refund_id VARCHAR(255) NOT NULL,
     difference         VARCHAR(32)  NOT NULL,
+    digest             CHAR(32)     NOT NULL,
     explained_by       VARCHAR(128) NOT NULL,
     reason             VARCHAR(500) NOT NULL,
     at                 DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_settlement_explanations PRIMARY KEY (provider, provider_account, provider_refund_id, difference)
+    CONSTRAINT pk_settlement_explanations PRIMARY KEY (id),
+    CONSTRAINT uk_settlement_explanations_once UNIQUE (provider, provider_account, provider_refund_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- What was booked in a period.

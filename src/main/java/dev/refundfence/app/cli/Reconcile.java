@@ -5,6 +5,8 @@ import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.settlement.SettlementProblem;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,6 +61,12 @@ final class Reconcile implements Callable<Integer> {
     @Option(names = "--since", paramLabel = "DAY", description = "Compare from this day on (2026-12-24, UTC).")
     private @Nullable String since;
 
+    @Option(
+            names = "--refunds",
+            paramLabel = "N",
+            description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
+    private @Nullable Long refunds;
+
     @Option(names = "--json", description = "Print the statement as JSON.")
     private boolean json;
 
@@ -75,9 +84,7 @@ final class Reconcile implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (explained.isEmpty() != (reason == null)) {
-            throw new IllegalArgumentException("--explain and --reason go together");
-        }
+        checkOptions();
         InputFile input = InputFile.of(file, System.in);
         boolean isLarge = input.fingerprint().lineEnds() > MANY_LINES;
         OperatorClient api = OperatorClient.ofEnvironment();
@@ -105,17 +112,31 @@ final class Reconcile implements Callable<Integer> {
         return statement.path("open").asLong() == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
+    /** Before the file is sent, because exit status 2 promises that nothing was stored. */
+    private void checkOptions() {
+        if (explained.isEmpty() != (reason == null)) {
+            throw new IllegalArgumentException("--explain and --reason go together");
+        }
+        try {
+            Optional.ofNullable(reason).ifPresent(Settlements::checkReason);
+            Optional.ofNullable(since).ifPresent(Settlements::since);
+        } catch (ProblemException wrong) {
+            throw new IllegalArgumentException("--" + wrong.problem().detail(), wrong);
+        }
+    }
+
     private JsonNode bring(OperatorClient api, InputFile input) {
         String name = file.equals("-") ? "standard input" : "" + Path.of(file).getFileName();
         return checked(
                 api,
                 api.upload(
-                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", name),
+                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", name)
+                                + (refunds == null ? "" : "&refunds=" + refunds),
                         input.path()));
     }
 
     private JsonNode statement(OperatorClient api, String path) {
-        return checked(api, api.getSlowly(path + "/statement" + (since == null ? "" : "?since=" + Call.part(since))));
+        return api.successOf(api.getSlowly(path + "/statement" + (since == null ? "" : "?since=" + Call.part(since))));
     }
 
     /** Wrong input must not have the exit status of an open difference. */
@@ -159,16 +180,15 @@ final class Reconcile implements Callable<Integer> {
                             difference.path("provider_refund_id").asString().equals(id))
                     .toList();
             if (found.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "the statement lists no difference of " + id + "; nothing was explained");
+                throw new RefusedException("the statement lists no difference of " + id + "; nothing was explained");
             }
             found.stream()
                     .filter(difference -> difference.path("open").asBoolean())
                     .forEach(difference -> explanations.add(Map.of(
                             "provider_refund_id",
                             id,
-                            "name",
-                            difference.path("name").asString(),
+                            "digest",
+                            difference.path("digest").asString(),
                             "reason",
                             why)));
         }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.settlement.SettlementFormat;
 import dev.refundfence.refund.Money;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -17,7 +18,7 @@ record StatementText(PrintWriter out, JsonNode statement) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final List<String> SUMS =
-            List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books");
+            List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books", "carried_over");
 
     void print() {
         JsonNode file = statement.path("file");
@@ -29,6 +30,17 @@ record StatementText(PrintWriter out, JsonNode statement) {
         line("  brought  " + time(file, "brought_at") + " by " + text(file, "brought_by"));
         line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
                 + time(statement, "made_at"));
+        if (content.hasNonNull("overruled")) {
+            line("  forced   although " + text(content, "overruled"));
+        }
+        if (!SettlementFormat.ofWord(text(content, "format")).marksItsEnd()) {
+            line(
+                    "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
+        }
+        if (statement.path("booked_after_last_row").asLong() > 0) {
+            line("  " + text(statement, "booked_after_last_row")
+                    + " refunds were booked after its last row and are in no file yet.");
+        }
         totals();
         statement.path("counts").forEach(this::differences);
         long open = statement.path("open").asLong();
@@ -71,7 +83,10 @@ record StatementText(PrintWriter out, JsonNode statement) {
                     .put("refund_id", text(difference, "provider_refund_id"))
                     .put("line", text(difference, "line"))
                     .put("in_file", money(difference.path("in_file")))
-                    .put("in_books", money(books.path("amount")))
+                    .put(
+                            "in_books",
+                            money(books.path("amount"))
+                                    + (difference.path("is_return").asBoolean() ? " back" : ""))
                     .put("state", text(books, "state"))
                     .put(
                             "our_refund",

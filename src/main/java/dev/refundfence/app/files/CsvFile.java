@@ -23,6 +23,7 @@ public final class CsvFile implements Closeable {
     private final Iterator<CSVRecord> records;
     private List<String> header;
     private boolean broken;
+    private boolean allowsUndecodable;
 
     /** Reads the header from {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is none. */
     public CsvFile(BufferedReader text) throws IOException {
@@ -53,6 +54,11 @@ public final class CsvFile implements Closeable {
             throw new IOException(TextFiles.WRONG_ENCODING);
         }
         return lowerCase(names);
+    }
+
+    /** For a file whose free texts are not read, and whose other values the caller checks. */
+    public void allowUndecodable() {
+        allowsUndecodable = true;
     }
 
     /** Reads the following rows by the names in this one, for a file whose header is not its first row. */
@@ -104,7 +110,7 @@ public final class CsvFile implements Closeable {
             return "a field in quotes goes on over the end of the line, and what follows looks like a line of its own:"
                     + " close the quotes, or take the line break out";
         }
-        if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
+        if (!allowsUndecodable && cells.stream().anyMatch(TextFiles::isUndecodable)) {
             return TextFiles.WRONG_ENCODING;
         }
         if (cells.size() != header.size()) {

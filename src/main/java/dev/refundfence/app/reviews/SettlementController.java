@@ -31,14 +31,15 @@ class SettlementController {
         this.settlements = settlements;
     }
 
-    /** {@code name}: the difference that the operator saw. */
-    record ExplanationBody(String providerRefundId, String name, String reason) {}
+    /** {@code digest}: of the difference that the operator saw. */
+    record ExplanationBody(String providerRefundId, String digest, String reason) {}
 
     @PostMapping("/{provider}")
     ResponseEntity<String> bring(
             @PathVariable String provider,
             @RequestParam(defaultValue = "") String name,
             @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(required = false) @Nullable String refunds,
             HttpServletRequest request,
             Principal operator)
             throws IOException {
@@ -46,7 +47,9 @@ class SettlementController {
             throw new ProblemException(
                     RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
         }
-        SettlementFile file = settlements.bring(provider, request.getInputStream(), name, force, operator.getName());
+        var label =
+                new Settlements.Label(name, force, refunds == null ? null : OperatorPage.number("refunds", refunds));
+        SettlementFile file = settlements.bring(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(OperatorJson.write(file));
     }
@@ -74,7 +77,11 @@ class SettlementController {
     String explain(@PathVariable String id, HttpServletRequest request, Principal operator) {
         ExplanationBody body = RequestReader.readBody(request, ExplanationBody.class);
         settlements.explain(
-                OperatorPage.number("id", id), body.providerRefundId(), body.name(), body.reason(), operator.getName());
+                OperatorPage.number("id", id),
+                body.providerRefundId(),
+                body.digest(),
+                body.reason(),
+                operator.getName());
         return OperatorJson.write(Map.of("status", "explained"));
     }
 }

@@ -69,6 +69,10 @@ final class Fields {
         return null;
     }
 
+    static boolean isDecimal(String text) {
+        return DECIMAL.matcher(text).matches();
+    }
+
     /** An amount in major units with a point, without its sign. It has its currency's decimals, or two. */
     static Money decimal(CsvRow row, String column, String currencyColumn) {
         String currency = currency(row, currencyColumn);

@@ -7,7 +7,6 @@ import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import dev.refundfence.store.settlement.SettlementFiles;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +33,7 @@ final class FileCheck {
     private final LongStream.Builder refunds = LongStream.builder();
     private long lines;
     private long minor;
-    private @Nullable Instant firstRefund;
+    private long payouts;
     private final @Nullable String doubt;
 
     /** Throws {@link IllegalArgumentException} with the reasons, for people, if the file must be refused. */
@@ -59,7 +58,7 @@ final class FileCheck {
         }
     }
 
-    Content content(String sha256, String name) {
+    Content content(String sha256, String name, @Nullable String overruled) {
         return new Content(
                 account.provider(),
                 account.account(),
@@ -67,8 +66,14 @@ final class FileCheck {
                 format.word(),
                 name,
                 lines,
-                report.from(firstRefund),
-                report.until());
+                report.from(),
+                report.until(),
+                overruled);
+    }
+
+    /** How many refunds it has, without returns. */
+    long payouts() {
+        return payouts;
     }
 
     /** The first refund lines, at most one batch. */
@@ -91,9 +96,7 @@ final class FileCheck {
         if (sample.size() < SettlementFiles.BATCH) {
             sample.add(line);
         }
-        if (line.at() != null && (firstRefund == null || line.at().isBefore(firstRefund))) {
-            firstRefund = line.at();
-        }
+        payouts += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
         numbers.add(line.line());
         refunds.add(hash(line.providerRefundId()));
         entries.add(hash(line.providerRefundId() + " " + line.status() + " " + line.entry()));

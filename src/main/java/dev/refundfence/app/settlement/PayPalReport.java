@@ -5,7 +5,6 @@ import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.SettlementLine.Status;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -84,13 +83,6 @@ final class PayPalReport extends Report {
                 Fields.id(row, "transaction id"),
                 false,
                 Fields.time(row, "transaction completion date", ZoneOffset.UTC));
-    }
-
-    /** The report states its period. */
-    @Override
-    @Nullable
-    Instant from(@Nullable Instant firstRefund) {
-        return first();
     }
 
     @Override

@@ -36,6 +36,9 @@ abstract class Report {
     /** Null if the row is not about a refund. */
     abstract @Nullable SettlementLine read(CsvRow row);
 
+    /** Throws if a totals row contradicts the rows above it. It may have fewer columns than the header. */
+    void checkTotals(CsvRow row) {}
+
     /** Called after the last row. Throws if the file is certainly incomplete; returns why it may be, or null. */
     @Nullable
     String end() {
@@ -49,7 +52,11 @@ abstract class Report {
             rows++;
             SettlementLine line = null;
             try {
-                line = TOTALS.matcher(row.cell(0)).matches() ? null : read(row);
+                if (TOTALS.matcher(row.cell(0)).matches()) {
+                    checkTotals(row);
+                } else {
+                    line = read(row);
+                }
             } catch (IllegalArgumentException wrong) {
                 faults.add(row.number(), Bounded.text("" + wrong.getMessage(), LONGEST_FAULT));
             }
@@ -70,14 +77,7 @@ abstract class Report {
         last = last == null || time.isAfter(last) ? time : last;
     }
 
-    /** The start of the time that the file covers, given that of its first refund; null if it has no dates. */
-    @Nullable
-    Instant from(@Nullable Instant firstRefund) {
-        // A payout's payments are days older than its refunds.
-        return firstRefund == null ? first : firstRefund;
-    }
-
-    final @Nullable Instant first() {
+    final @Nullable Instant from() {
         return first;
     }
 
@@ -94,6 +94,7 @@ abstract class Report {
 
     /** A provider may add columns, so others are ignored. */
     final void requireColumns(Columns read, String fix) {
+        csv.allowUndecodable();
         List<String> faults = read.faults(csv.header().stream()
                 .filter(name ->
                         read.required().contains(name) || read.optional().contains(name))

@@ -50,6 +50,16 @@ public enum SettlementFormat {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Whether a file of this format shows that its end is missing. */
+    public boolean marksItsEnd() {
+        return this == ADYEN || this == PAYPAL;
+    }
+
+    /** Throws {@link IllegalArgumentException} for another text than a {@link #word}. */
+    public static SettlementFormat ofWord(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
     /** For people. */
     public String title() {
         return title;

@@ -38,7 +38,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 public final class Settlements {
 
     /** In characters. */
-    public static final int LONGEST_REASON = 500;
+    private static final int LONGEST_REASON = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Settlements.class);
 
@@ -75,15 +75,22 @@ public final class Settlements {
     }
 
     /**
-     * Checks the whole file, then stores it in the background, whether or not the caller stays. Idempotent.
+     * What the operator says about a file.
      *
      * @param name the file's name, for display
      * @param force whether to take a file that only seems to be cut off or of another account
+     * @param refunds how many refunds it must have, by the provider's own summary; null if the operator does not say
+     */
+    public record Label(
+            String name, boolean force, @Nullable Long refunds) {}
+
+    /**
+     * Checks the whole file, then stores it in the background, whether or not the caller stays. Idempotent.
+     *
      * @return the file as it is after a short wait; {@link #file} tells the rest
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public SettlementFile bring(String provider, InputStream bytes, String name, boolean force, String operator)
-            throws IOException {
+    public SettlementFile bring(String provider, InputStream bytes, Label label, String operator) throws IOException {
         SettlementAccount account = account(provider);
         Upload upload = new Upload();
         boolean hasRoom = false;
@@ -91,7 +98,9 @@ public final class Settlements {
         try {
             String sha256 = upload.receive(bytes);
             SettlementFile known = files.find(provider, account.account(), sha256);
-            if (known != null && (known.state().equals(SettlementFile.DONE) || running.contains(known.id()))) {
+            boolean needsNoStoring =
+                    known != null && (known.state().equals(SettlementFile.DONE) || running.contains(known.id()));
+            if (known != null && needsNoStoring && label.refunds() == null) {
                 return known;
             }
             hasRoom = room.tryAcquire();
@@ -101,8 +110,16 @@ public final class Settlements {
                         "other files are being stored; bring this one again in a minute",
                         Duration.ofMinutes(1));
             }
-            FileCheck check = check(upload, account, force || known != null);
-            SettlementFile file = files.begin(check.content(sha256, Bounded.text(name, LONGEST_NAME)), operator);
+            FileCheck check = check(upload, account, label.refunds());
+            if (known != null && needsNoStoring) {
+                return known;
+            }
+            String doubt = known == null ? doubt(check, account) : null;
+            if (doubt != null && !label.force()) {
+                throw new ProblemException(SettlementProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
+            }
+            SettlementFile file =
+                    files.begin(check.content(sha256, Bounded.text(label.name(), LONGEST_NAME), doubt), operator);
             LOG.info(
                     "Settlement file {} of {} brought by {}: {} refund lines",
                     file.id(),
@@ -144,16 +161,21 @@ public final class Settlements {
         return statements.of(file, account(file.content().provider()).delay(), since == null ? null : since(since));
     }
 
-    /** Records why the difference {@code name} of this refund needs nothing more. Idempotent. */
-    public void explain(long id, String providerRefundId, String name, String reason, String operator) {
+    /** Throws unless the text can be the reason of an explanation. */
+    public static void checkReason(String reason) {
         if (reason.isBlank() || reason.length() > LONGEST_REASON) {
             throw new ProblemException(
                     RequestProblem.BODY_INVALID,
                     "reason must say what you found out, in at most " + LONGEST_REASON + " characters");
         }
+    }
+
+    /** Records why this refund's difference with this {@code digest} needs nothing more. Idempotent. */
+    public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
+        checkReason(reason);
         SettlementFile file = done(id);
         if (!statements.explain(
-                file, account(file.content().provider()).delay(), providerRefundId, name, operator, reason.strip())) {
+                file, account(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
             throw new ProblemException(
                     SettlementProblem.DIFFERENCE_CHANGED,
                     "this refund has no such open difference now; look at the statement again");
@@ -173,26 +195,29 @@ public final class Settlements {
         }
     }
 
-    private FileCheck check(Upload upload, SettlementAccount account, boolean force) throws IOException {
-        FileCheck check;
+    private static FileCheck check(Upload upload, SettlementAccount account, @Nullable Long refunds)
+            throws IOException {
         try (CsvFile csv = upload.csv()) {
-            check = new FileCheck(csv, account);
+            FileCheck check = new FileCheck(csv, account);
+            if (refunds != null && refunds != check.payouts()) {
+                throw new IllegalArgumentException(
+                        "it has " + check.payouts() + " refunds, and you expect " + refunds + ". Download it again");
+            }
+            return check;
         } catch (IllegalArgumentException wrong) {
             throw new ProblemException(
                     SettlementProblem.FILE_REFUSED, "nothing was stored, because " + wrong.getMessage());
         }
-        String doubt = check.doubt();
-        if (!force
-                && doubt == null
+    }
+
+    private @Nullable String doubt(FileCheck check, SettlementAccount account) {
+        if (check.doubt() == null
                 && check.sample().size() >= ENOUGH_TO_DOUBT
                 && !files.knowsAny(account.provider(), account.account(), check.sample())) {
-            doubt = "it seems to be of another account: the books have none of its first "
+            return "it seems to be of another account: the books have none of its first "
                     + check.sample().size() + " refunds, and none of their payments";
         }
-        if (!force && doubt != null) {
-            throw new ProblemException(SettlementProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
-        }
-        return check;
+        return check.doubt();
     }
 
     private void store(SettlementFile file, Upload upload, SettlementAccount account) {
@@ -253,7 +278,8 @@ public final class Settlements {
                         new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name"));
     }
 
-    private static Instant since(String text) {
+    /** Reads the {@code since} of {@link #statement}. */
+    public static Instant since(String text) {
         String rule = "since must be a day like 2026-12-24 (UTC), or a time like 2026-12-24T00:00:00+01:00";
         if (!text.matches("2\\d{3}-.*")) {
             throw new ProblemException(RequestProblem.PARAMETER_INVALID, rule);

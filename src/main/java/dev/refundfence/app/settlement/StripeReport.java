@@ -6,9 +6,13 @@ import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.SettlementLine.Status;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Stripe's itemized payout reconciliation report and its itemized balance report, which share these columns. */
@@ -28,6 +32,9 @@ final class StripeReport extends Report {
                     "account_id",
                     KEY));
 
+    // Of all rows so far, by currency in small letters; under the empty name, of all currencies.
+    private final Map<String, BigDecimal> gross = new HashMap<>();
+
     StripeReport(CsvFile csv, String account) {
         super(csv, account);
         requireColumns(COLUMNS, "In Stripe's dashboard, download the itemized report with all columns");
@@ -43,11 +50,27 @@ final class StripeReport extends Report {
         if (at != null) {
             covers(at);
         }
+        String currency = row.text("currency").toLowerCase(Locale.ROOT);
+        if (Fields.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
+            BigDecimal amount = new BigDecimal(row.text("gross"));
+            gross.merge(currency, amount, BigDecimal::add);
+            gross.merge("", amount, BigDecimal::add);
+        }
         return switch (row.text("reporting_category")) {
             case "refund" -> line(row, Status.SUCCEEDED, at);
             case "refund_failure" -> line(row, Status.RETURNED, at);
             default -> null;
         };
+    }
+
+    @Override
+    void checkTotals(CsvRow row) {
+        String total = row.cell(csv.header().indexOf("gross"));
+        BigDecimal sum = gross.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
+        if (sum != null && Fields.isDecimal(total) && sum.compareTo(new BigDecimal(total)) != 0) {
+            throw new IllegalArgumentException("the total of gross is " + total + ", and the rows above add up to "
+                    + sum.toPlainString() + ": rows are missing or were changed. Download it again");
+        }
     }
 
     private static SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {

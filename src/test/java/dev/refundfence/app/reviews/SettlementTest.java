@@ -69,7 +69,7 @@ class SettlementTest {
                 .contains("\"kind\":\"settlement\"", "nobodys-key");
 
         assertThat(reconcile(file, "--explain", "re_typo", "--reason", "x"))
-                .contains("no difference of re_typo", "exit 2");
+                .contains("no difference of re_typo", "exit 1");
         assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", " "))
                 .contains("reason must say");
         assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", "the old system's"))
@@ -127,8 +127,20 @@ class SettlementTest {
 
         assertThat(reconcile(file)).contains("of another account", "add --force", "exit 2");
         assertThat(stored("foreign")).isZero();
-        assertThat(reconcile(file, "--force")).contains("[not_in_books]: 20,", "exit 1");
+        assertThat(reconcile(file, "--force")).contains("[not_in_books]: 20,", "forced   although it seems", "exit 1");
         assertThat(reconcile(file)).contains("[not_in_books]: 20,");
+    }
+
+    @Test
+    void wrong_option_and_wrong_number_of_refunds_are_refused_before_anything_is_stored() throws IOException {
+        Path file = file(HEADER + lines("counted", 3));
+
+        assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");
+        assertThat(reconcile(file, "--explain", "re_counted0", "--reason", " ")).contains("--reason must", "exit 2");
+        assertThat(reconcile(file, "--refunds", "6")).contains("it has 3 refunds, and you expect 6", "exit 2");
+        assertThat(stored("counted")).isZero();
+        assertThat(reconcile(file, "--refunds", "3")).contains("does not show whether it is complete", "exit 1");
+        assertThat(reconcile(file, "--refunds", "6")).contains("you expect 6");
     }
 
     @Test

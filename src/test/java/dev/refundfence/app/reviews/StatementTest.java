@@ -142,17 +142,81 @@ class StatementTest {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
         long file = bring(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
-        String body = "{\"provider_refund_id\":\"re_told\",\"name\":\"other_amount\",\"reason\":\"rounding\"}";
+        String body = explanation(file, "told");
 
-        assertThat(ann.post(path, body.replace("other_amount", "twice")).brief())
+        assertThat(ann.post(path, body.replace("digest\":\"", "digest\":\"0")).brief())
                 .isEqualTo("409 difference_changed");
         assertThat(fixture.as("vera").post(path, body).brief()).isEqualTo("403 role_missing");
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(differences(file, "told")).containsExactly("other_amount");
 
+        bring(refund("txn_told", "told", 2).replace("-10.00", "-1000.00"));
+        assertThat(differences(file, "told")).containsExactly("other_amount open");
         bring(refund("txn_told_again", "told", 1));
         assertThat(differences(file, "told")).containsExactly("twice open");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failed,not_in_books open", "returned,came_back"})
+    void handwritten_line_does_not_keep_a_payout_from_being_looked_up(String status, String difference)
+            throws SQLException {
+        String name = "silenced-" + status;
+        book(name, "failed", TEN_EUROS, 2);
+        String plain =
+                "provider_key,provider_refund_id,amount_minor,currency,status\n" + name + ",re_" + name + ",1000,EUR,";
+        ann.bring("cards", plain + status);
+
+        long real = bring(refund("txn_" + name, name, 2));
+
+        assertThat(differences(real, name)).containsExactly(difference);
+        assertThat(count(
+                        "provider_observations WHERE outcome = 'succeeded' AND provider_refund_id = 're_" + name + "'"))
+                .isOne();
+    }
+
+    @Test
+    void returns_amount_and_repetition_are_compared() throws SQLException {
+        book("short", "returned", TEN_EUROS, 3);
+        book("double", "returned", TEN_EUROS, 3);
+
+        long file = bring(refund("txn_short", "short", 3)
+                + back("txn_short1", "short", "1.00")
+                + refund("txn_double", "double", 3)
+                + back("txn_double1", "double", "10.00")
+                + back("txn_double2", "double", "10.00")
+                + refund("txn_stranger", "stranger", 3)
+                + back("txn_stranger1", "stranger", "1.00"));
+
+        assertThat(differences(file, "short")).containsExactly("other_amount open");
+        assertThat(differences(file, "double")).containsExactly("twice open");
+        assertThat(differences(file, "stranger")).containsExactly("other_amount open");
+    }
+
+    @Test
+    void return_of_a_refund_from_before_the_period_is_missing() throws SQLException {
+        book("ancient", "returned", TEN_EUROS, 90);
+        fixture.sql
+                .sql(
+                        "UPDATE payment_refunds SET returned_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE provider_refund_id = 're_ancient'")
+                .update();
+
+        assertThat(differences(bring(charge(11) + charge(9)), "ancient")).containsExactly("missing open");
+    }
+
+    @Test
+    void refunds_from_before_and_after_the_period_are_shown_apart_from_its_totals() throws SQLException {
+        Money francs = new Money(700, "CHF");
+        book("apart-before", "succeeded", francs, 69);
+        book("apart-within", "succeeded", francs, 65);
+        book("apart-after", "succeeded", francs, 62);
+        bring(charge(70));
+
+        JsonNode statement = statement(bring(charge(66) + charge(64)), "");
+
+        assertThat(statement.at("/totals/0/refunded_in_books/count").asLong()).isOne();
+        assertThat(statement.at("/totals/0/carried_over/minor").asLong()).isEqualTo(700);
+        assertThat(statement.path("booked_after_last_row").asLong()).isOne();
     }
 
     @Test
@@ -185,8 +249,8 @@ class StatementTest {
     }
 
     private long crashAfterFirstLine(String text, int lines, String firstId) {
-        var content =
-                new SettlementFile.Content("cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11));
+        var content = new SettlementFile.Content(
+                "cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11), null);
         long id = files.begin(content, "ann").id();
         files.add(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
         fixture.sql
@@ -218,6 +282,22 @@ class StatementTest {
                 .map(found ->
                         found.path("name").asString() + (found.path("open").asBoolean() ? " open" : ""))
                 .toList();
+    }
+
+    private String explanation(long file, String name) {
+        String digest = statement(file, "")
+                .required("differences")
+                .valueStream()
+                .filter(found -> found.path("provider_refund_id").asString().equals("re_" + name))
+                .findFirst()
+                .orElseThrow()
+                .path("digest")
+                .asString();
+        return "{\"provider_refund_id\":\"re_" + name + "\",\"digest\":\"" + digest + "\",\"reason\":\"rounding\"}";
+    }
+
+    private static String back(String entry, String name, String gross) {
+        return entry + ",,refund_failure,re_" + name + "," + gross + ",eur\n";
     }
 
     private long count(String from) {

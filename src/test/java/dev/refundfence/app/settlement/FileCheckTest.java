@@ -54,12 +54,12 @@ class FileCheckTest {
             """);
 
     @Test
-    void stripes_refunds_are_negative_and_its_period_begins_with_the_first_refund() throws IOException {
+    void stripes_refunds_are_negative_and_its_period_is_that_of_all_rows() throws IOException {
         FileCheck check = check(SettlementFormat.STRIPE);
 
         assertThat(lines(check))
                 .containsExactly("3 re_1 succeeded 25.00 EUR [ch_1] null", "4 re_2 returned 700 JPY [ch_2] null");
-        assertThat(period(check)).isEqualTo("2026-12-23T09:26:31Z 2026-12-24T09:26:31Z");
+        assertThat(period(check)).isEqualTo("2026-12-20T08:26:29Z 2026-12-24T09:26:31Z");
     }
 
     @Test
@@ -152,6 +152,28 @@ class FileCheckTest {
     }
 
     @Test
+    void totals_row_must_match_the_rows_above_it() throws IOException {
+        String stripe = FILES.get(SettlementFormat.STRIPE);
+
+        assertThat(check(SettlementFormat.STRIPE, stripe + "Total,,eur,94.00").sample())
+                .hasSize(2);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(SettlementFormat.STRIPE, stripe + "Total,,eur,69.00"))
+                .withMessageContaining("the total of gross is 69.00, and the rows above add up to 94.00");
+    }
+
+    @Test
+    void damaged_character_matters_only_in_a_value_that_is_read() throws IOException {
+        String stripe = FILES.get(SettlementFormat.STRIPE);
+
+        assertThat(check(SettlementFormat.STRIPE, stripe.replace("1.92", "\uFFFD"))
+                        .sample())
+                .hasSize(2);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> check(SettlementFormat.STRIPE, stripe.replace("re_1", "re_\uFFFD")));
+    }
+
+    @Test
     void adyens_report_without_its_closing_row_is_doubted() throws IOException {
         String cut = FILES.get(SettlementFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
@@ -198,6 +220,7 @@ class FileCheckTest {
     }
 
     private static String period(FileCheck check) {
-        return check.content("", "").periodFrom() + " " + check.content("", "").periodUntil();
+        return check.content("", "", null).periodFrom() + " "
+                + check.content("", "", null).periodUntil();
     }
 }

@@ -20,6 +20,7 @@ final class GeneratedReport {
     private final String account;
     private final Writer out;
     private long transactions;
+    private long grossEuros;
 
     /** A payout or a return. {@code entry} tells two payouts of one refund apart. */
     record Movement(String id, String key, String payment, Money amount, Instant at, int entry) {}
@@ -62,6 +63,7 @@ final class GeneratedReport {
                 ? refund.amount().minor()
                 : refund.amount().minor() / 3 + 1;
         String sign = isReturn ? "" : "-";
+        grossEuros += isReturn ? euros : -euros;
         String net = cents(euros + 11);
         switch (format) {
             case STRIPE ->
@@ -126,6 +128,7 @@ final class GeneratedReport {
     }
 
     void payment(String id, Instant at) throws IOException {
+        grossEuros += 11_900;
         switch (format) {
             case STRIPE ->
                 row("txn_" + id, UTC.format(at), "eur,119.00,1.92,117.08,charge", "ch_" + id, ",119.00,eur", id, "");
@@ -139,7 +142,7 @@ final class GeneratedReport {
         switch (format) {
             case STRIPE -> {
                 row("txn_payout", UTC.format(at), "eur,-9.00,0.00,-9.00,payout,po_1,,,,,");
-                row("Total,,eur,123.00");
+                row("Total,,eur", cents(grossEuros - 900));
             }
             case ADYEN ->
                 row("Shop", account, "", CET.format(at), "CET,MerchantPayout,\"batch 1, Shop\",,,,EUR,9.00,,,,1");

@@ -59,12 +59,12 @@ public final class SeededDay {
         random = new Random(seed);
     }
 
-    /** Seeds the books and writes the report. The kinds of fault take turns, at random places. */
+    /** Seeds the books and writes the report. The kinds of fault take turns, at random places; the first refund is left out. */
     public void write(SchemaAccess schema, Path file, int refunds, int faults) throws IOException, SQLException {
-        Map<Integer, Fault> places = new HashMap<>();
+        Map<Integer, Fault> places = new HashMap<>(Map.of(0, Fault.LEFT_OUT));
         while (places.size() < faults) {
             places.putIfAbsent(
-                    1 + random.nextInt(refunds - 1), Fault.values()[1 + places.size() % (Fault.values().length - 1)]);
+                    random.nextInt(refunds), Fault.values()[1 + places.size() % (Fault.values().length - 1)]);
         }
         Instant from = now.minus(Duration.ofDays(20));
         List<String> currencies =

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.settlement.SettlementFile.Content;
@@ -14,27 +15,27 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Finds our booked refunds, and booked returns up to {@code until}, that no file of the account has. */
-record AbsentRefunds(Transactions transactions, Content account, Instant until) {
-
-    private static final String BY_TIME = "ix_payment_refunds_completed";
+/** Finds our booked refunds and returns that no file of the account has. */
+record AbsentRefunds(Transactions transactions, Content account) {
 
     // Bookings that one statement checks, so that it ends long before the socket's time-out.
     private static final int RANGE = 10_000;
 
     /**
-     * @param onlyItsReturn whether a file has the refund, but none has its return
+     * @param isReturn whether what is absent is the refund's return
      * @param since when the absent refund or return was booked
      */
-    record Absent(String providerRefundId, InBooks books, boolean onlyItsReturn, Instant since) {}
+    record Absent(String providerRefundId, InBooks books, boolean isReturn, Instant since) {}
 
-    /** Passes on those that were booked from {@code since} on, oldest first. No transaction is open meanwhile. */
-    void forEachBatch(Instant since, Consumer<List<Absent>> action) {
+    /** Passes on the refunds that were booked in this time, ends included, oldest first. No transaction is open meanwhile. */
+    void forEachBatch(Instant since, Instant until, Consumer<List<Absent>> action) {
         Instant next = since;
         while (!next.isAfter(until)) {
             Instant from = next;
@@ -47,26 +48,35 @@ record AbsentRefunds(Transactions transactions, Content account, Instant until) 
                     .fetchOptional(PAYMENT_REFUNDS.COMPLETED_AT)
                     .orElse(until));
             Table<?> bookings = PAYMENT_REFUNDS
-                    .forceIndex(BY_TIME)
+                    .forceIndex("ix_payment_refunds_completed")
                     .straightJoin(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID));
-            action.accept(
-                    transactions.read(sql -> select(sql, bookings, PAYMENT_REFUNDS.COMPLETED_AT.between(from, to))));
+            action.accept(transactions.read(
+                    sql -> select(sql, bookings, PAYMENT_REFUNDS.COMPLETED_AT.between(from, to), false)));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }
 
-    /** The refund with this id, if it is absent. */
-    List<Absent> of(DSLContext sql, String providerRefundId) {
-        return select(
-                sql,
-                REFUND_JOBS.join(PAYMENT_REFUNDS).on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID)),
-                REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId));
+    /** The returns that were booked in this time, however old their refunds are. Returns are rare, so all are checked. */
+    List<Absent> returns(Instant since, Instant until) {
+        Table<?> returned = REFUND_JOBS
+                .forceIndex("ix_refund_jobs_provider_state")
+                .straightJoin(PAYMENT_REFUNDS)
+                .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID), REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
+        return transactions.read(sql -> select(sql, returned, PAYMENT_REFUNDS.RETURNED_AT.between(since, until), true));
     }
 
-    private List<Absent> select(DSLContext sql, Table<?> bookings, Condition which) {
-        Condition hasLine = hasLine(DSL.noCondition());
-        Condition hasReturn = hasLine(SETTLEMENT_LINES.STATUS.ne(SettlementLine.Status.SUCCEEDED.word()));
+    /** What is absent of the refund with this id. */
+    List<Absent> of(DSLContext sql, String providerRefundId) {
+        Table<?> bookings = REFUND_JOBS.join(PAYMENT_REFUNDS).on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID));
+        Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
+        return Stream.of(false, true)
+                .flatMap(isReturn -> select(sql, bookings, which, isReturn).stream())
+                .toList();
+    }
+
+    private List<Absent> select(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
+        Field<Instant> bookedAt = isReturn ? PAYMENT_REFUNDS.RETURNED_AT : PAYMENT_REFUNDS.COMPLETED_AT;
         return sql.select(
                         PAYMENT_REFUNDS.PROVIDER_REFUND_ID,
                         REFUND_JOBS.SCOPE,
@@ -75,15 +85,22 @@ record AbsentRefunds(Transactions transactions, Content account, Instant until) 
                         REFUND_JOBS.STATE,
                         PAYMENT_REFUNDS.AMOUNT_MINOR,
                         PAYMENT_REFUNDS.CURRENCY,
-                        DSL.field(hasLine),
-                        PAYMENT_REFUNDS.COMPLETED_AT,
-                        PAYMENT_REFUNDS.RETURNED_AT)
+                        bookedAt)
                 .from(bookings)
-                .where(which)
+                .where(which, bookedAt.isNotNull())
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
-                .and(hasLine.not().or(PAYMENT_REFUNDS.RETURNED_AT.le(until).andNot(hasReturn)))
-                .orderBy(PAYMENT_REFUNDS.COMPLETED_AT)
+                .andNotExists(DSL.selectOne()
+                        .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
+                        .straightJoin(SETTLEMENT_FILES)
+                        .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
+                        .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(PAYMENT_REFUNDS.PROVIDER_REFUND_ID))
+                        .and(SettlementFiles.counts(account))
+                        .and(
+                                isReturn
+                                        ? SETTLEMENT_LINES.STATUS.ne(SettlementLine.Status.SUCCEEDED.word())
+                                        : DSL.noCondition()))
+                .orderBy(bookedAt)
                 .fetch(row -> new Absent(
                         row.value1(),
                         new InBooks(
@@ -92,17 +109,7 @@ record AbsentRefunds(Transactions transactions, Content account, Instant until) 
                                 row.value4(),
                                 row.value5(),
                                 new Money(row.value6(), row.value7())),
-                        row.value8(),
-                        row.value8() ? row.value10() : row.value9()));
-    }
-
-    private Condition hasLine(Condition which) {
-        return DSL.exists(DSL.selectOne()
-                .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
-                .straightJoin(SETTLEMENT_FILES)
-                .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
-                .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(PAYMENT_REFUNDS.PROVIDER_REFUND_ID))
-                .and(SettlementFiles.counts(account))
-                .and(which));
+                        isReturn,
+                        row.value8()));
     }
 }

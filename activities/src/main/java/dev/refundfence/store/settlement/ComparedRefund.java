@@ -18,22 +18,22 @@ record ComparedRefund(List<SettlementLine> here, List<SettlementLine> everywhere
     /** Null if file and books agree. */
     @Nullable
     DifferenceKind difference() {
-        if (has(here, Status.SUCCEEDED) && payouts() > 1) {
+        if (isRepeated(Status.SUCCEEDED) || isRepeated(Status.RETURNED)) {
             return DifferenceKind.TWICE;
         }
         if (books == null) {
             // A return whose payout is in no file still moved money that the books do not know.
-            boolean isUnexplained = has(everywhere, Status.RETURNED) && !has(everywhere, Status.SUCCEEDED);
-            return isUnexplained ? DifferenceKind.NOT_IN_BOOKS : withoutBooking(DifferenceKind.NOT_IN_BOOKS);
+            boolean isOnlyReturn = has(everywhere, Status.RETURNED) && !has(everywhere, Status.SUCCEEDED);
+            return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : withoutBooking();
         }
         if (books.bookedAt() != null && !isBooked()) {
             // Our key under another id of the provider.
-            return withoutBooking(DifferenceKind.TWICE);
+            return movedNothing() ? null : DifferenceKind.TWICE;
         }
         return switch (books.state()) {
-            case "succeeded" -> isUndone(everywhere) ? DifferenceKind.CAME_BACK : amountDifference(books);
-            case "returned" -> isUndone(here) ? DifferenceKind.CAME_BACK : amountDifference(books);
-            case "failed", "cancelled" -> withoutBooking(DifferenceKind.NOT_IN_BOOKS);
+            case "succeeded" -> isUndone(everywhere) ? DifferenceKind.CAME_BACK : unlessAmountDiffers(null);
+            case "returned" -> unlessAmountDiffers(isUndone(here) ? DifferenceKind.CAME_BACK : null);
+            case "failed", "cancelled" -> withoutBooking();
             default -> DifferenceKind.NOT_BOOKED_YET;
         };
     }
@@ -58,34 +58,78 @@ record ComparedRefund(List<SettlementLine> here, List<SettlementLine> everywhere
         return books != null && books.operationKey() != null;
     }
 
-    /** The line to store as evidence: a return is later than its payout, and a line with our key matches more. */
-    SettlementLine lastWord() {
+    /**
+     * The lines to store as evidence, payouts first. A payout that the books lack is always among them, whatever another
+     * line says: anybody with the role can write a line, so only a look-up may show that the money came back.
+     */
+    List<SettlementLine> evidence() {
+        DifferenceKind difference = difference();
+        if (difference == null) {
+            return List.of();
+        }
+        if (difference == DifferenceKind.CAME_BACK && isBooked()) {
+            return here.stream()
+                    .filter(line -> isOpen() && line.status() != Status.SUCCEEDED)
+                    .toList();
+        }
+        return here.stream()
+                .sorted(Comparator.comparing(SettlementLine::status))
+                .toList();
+    }
+
+    /** The line that a statement shows: one with another amount, else the first. */
+    SettlementLine shown() {
+        return here.stream().filter(this::hasOtherAmount).findFirst().orElse(here.getFirst());
+    }
+
+    /** All that an explanation of the difference rests on. It is the same in every file's statement. */
+    String facts() {
         return everywhere.stream()
-                .min(Comparator.comparing((SettlementLine line) -> line.status() == Status.SUCCEEDED)
-                        .thenComparing(line -> line.providerKey() == null)
-                        .thenComparing(line -> !here.contains(line)))
-                .orElseThrow();
+                        .map(line -> line.status() + " " + line.amount() + " " + line.entry())
+                        .distinct()
+                        .sorted()
+                        .toList()
+                + " " + (books == null ? "" : books.amount());
     }
 
     /** Overlapping files, and a provider's different reports, repeat the same entry. */
-    private long payouts() {
-        return everywhere.stream()
-                .filter(line ->
-                        line.status() == Status.SUCCEEDED && !line.entry().isEmpty())
-                .map(SettlementLine::entry)
-                .distinct()
-                .count();
+    private boolean isRepeated(Status status) {
+        return has(here, status)
+                && everywhere.stream()
+                                .filter(line ->
+                                        line.status() == status && !line.entry().isEmpty())
+                                .map(SettlementLine::entry)
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
-    private @Nullable DifferenceKind withoutBooking(DifferenceKind ifPaidOut) {
-        if (!isUndone(everywhere)) {
-            return ifPaidOut;
+    /** A line that says "failed" does not undo a payout: it contradicts it. */
+    private @Nullable DifferenceKind withoutBooking() {
+        if (movedNothing()) {
+            return null;
         }
-        return everywhere.stream().allMatch(line -> line.status() == Status.FAILED) ? null : DifferenceKind.CAME_BACK;
+        return has(everywhere, Status.RETURNED)
+                ? unlessAmountDiffers(DifferenceKind.CAME_BACK)
+                : DifferenceKind.NOT_IN_BOOKS;
     }
 
-    private @Nullable DifferenceKind amountDifference(Books.Refund booked) {
-        return here.stream().anyMatch(line -> line.differsFrom(booked.amount())) ? DifferenceKind.OTHER_AMOUNT : null;
+    private boolean movedNothing() {
+        return everywhere.stream().allMatch(line -> line.status() == Status.FAILED);
+    }
+
+    private @Nullable DifferenceKind unlessAmountDiffers(@Nullable DifferenceKind otherwise) {
+        return here.stream().anyMatch(this::hasOtherAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
+    }
+
+    /** Than the books have; without books, than another line in its currency has. */
+    private boolean hasOtherAmount(SettlementLine line) {
+        if (books != null) {
+            return line.differsFrom(books.amount());
+        }
+        return everywhere.stream()
+                .map(SettlementLine::amount)
+                .anyMatch(other -> other.currency().equals(line.amount().currency()) && !other.equals(line.amount()));
     }
 
     static boolean has(List<SettlementLine> lines, Status status) {

@@ -4,12 +4,12 @@ import java.util.Locale;
 
 /** The ways in which a settlement file and the books can differ about one refund, the most urgent first. */
 public enum DifferenceKind {
-    TWICE("Paid twice", "The provider shows two payouts for one refund. Ask the provider about the second."),
+    TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
     OTHER_AMOUNT("Another amount", "The file and the books have different amounts. Ask the provider which one moved."),
     CAME_BACK(
             "Came back",
             "The refund failed or was returned, so the customer may still be owed the money."
-                    + " It is open until the provider confirms it."),
+                    + " It is open while our books still count the refund."),
     NOT_IN_BOOKS(
             "In the file, not in the books",
             "The provider shows a refund that we do not know, or that did not succeed in our books. Find out who made it."),

@@ -39,6 +39,7 @@ public record SettlementFile(
      * @param refundLines how many of its lines are about refunds
      * @param periodFrom the start of the time that it covers; null if it has no dates
      * @param periodUntil the end of that time; null with it
+     * @param overruled the doubt in spite of which an operator had it taken, at most 300 characters; null if there was none
      */
     public record Content(
             String provider,
@@ -48,5 +49,6 @@ public record SettlementFile(
             String name,
             long refundLines,
             @Nullable Instant periodFrom,
-            @Nullable Instant periodUntil) {}
+            @Nullable Instant periodUntil,
+            @Nullable String overruled) {}
 }

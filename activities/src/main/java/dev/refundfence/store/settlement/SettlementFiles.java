@@ -49,8 +49,8 @@ public final class SettlementFiles {
             PlainSql.execute(
                     sql,
                     "INSERT INTO settlement_files (provider, provider_account, sha256, format, name, refund_lines,"
-                            + " period_from, period_until, brought_by, brought_at, progress_at)"
-                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6))"
+                            + " period_from, period_until, overruled, brought_by, brought_at, progress_at)"
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6))"
                             + " ON DUPLICATE KEY UPDATE progress_at = UTC_TIMESTAMP(6)",
                     content.provider(),
                     content.account(),
@@ -60,6 +60,7 @@ public final class SettlementFiles {
                     content.refundLines(),
                     content.periodFrom(),
                     content.periodUntil(),
+                    content.overruled(),
                     operator);
             return select(sql, is(content.provider(), content.account(), content.sha256()), 1)
                     .getFirst();
@@ -156,14 +157,12 @@ public final class SettlementFiles {
         new Comparison(transactions, file).forEachBatch(null, batch -> {
             List<SettlementLine> others = new ArrayList<>();
             for (ComparedRefund refund : batch.others()) {
-                if (!refund.isOpen()) {
-                    continue;
-                }
-                if (!refund.isOurs()) {
-                    others.add(refund.lastWord());
-                } else if (inbox.store(source, refund.lastWord()) instanceof InboxAnswer.Matched matched
-                        && matched.wake()) {
-                    wake.accept(matched.refund().key());
+                for (SettlementLine line : refund.evidence()) {
+                    if (!refund.isOurs()) {
+                        others.add(line);
+                    } else if (inbox.store(source, line) instanceof InboxAnswer.Matched matched && matched.wake()) {
+                        wake.accept(matched.refund().key());
+                    }
                 }
             }
             inbox.storeUnmatched(source, others);
@@ -224,7 +223,8 @@ public final class SettlementFiles {
                                 row.getName(),
                                 row.getRefundLines(),
                                 row.getPeriodFrom(),
-                                row.getPeriodUntil()),
+                                row.getPeriodUntil(),
+                                row.getOverruled()),
                         row.getBroughtBy(),
                         row.getBroughtAt(),
                         state(row, stoppedBefore),

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param counts of each kind of difference that occurs, the most urgent first
  * @param differences the most urgent kind first; of a very long list only a part, see {@link Count#notListed}
  * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
+ * @param bookedAfterLastRow our refunds that were booked within the delay after {@code until} and are in no file; many of
+ *     them suggest that the file is cut off
  * @param amountsNotCompared refunds that the file has only in another currency than the books
  */
 public record Statement(
@@ -27,6 +29,7 @@ public record Statement(
         List<Count> counts,
         List<Difference> differences,
         long refundsBeforeSince,
+        long bookedAfterLastRow,
         long amountsNotCompared) {
 
     /** A number of refunds, and their amount in minor units. */
@@ -39,9 +42,17 @@ public record Statement(
         }
     }
 
-    /** One currency. The books' side has the booked refunds that the file names, and those of the period that no file names. */
+    /**
+     * One currency. The books' side has the booked refunds that the file names, and those of its period that no file names.
+     * {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
+     */
     public record Total(
-            String currency, Sum refundedInFile, Sum refundedInBooks, Sum cameBackInFile, Sum cameBackInBooks) {}
+            String currency,
+            Sum refundedInFile,
+            Sum refundedInBooks,
+            Sum cameBackInFile,
+            Sum cameBackInBooks,
+            Sum carriedOver) {}
 
     /**
      * The differences of one kind.
@@ -56,7 +67,9 @@ public record Statement(
      *
      * @param name a {@link DifferenceKind#word}
      * @param open false if it is explained, not due yet, or a return that the books have too
-     * @param line the refund's first row in the file; null if the file does not have it
+     * @param digest changes with the facts of the difference, so that an explanation covers no later ones
+     * @param isReturn whether what is absent from the files is the refund's return
+     * @param line the refund's row in the file; null if the file does not have it
      * @param inFile the amount; null with {@code line}
      * @param inBooks null if the books do not have it
      * @param explanation null unless a person has explained it
@@ -65,13 +78,17 @@ public record Statement(
             String name,
             boolean open,
             String providerRefundId,
+            String digest,
+            boolean isReturn,
             @Nullable Long line,
             @Nullable Money inFile,
             @Nullable InBooks inBooks,
             @Nullable Explanation explanation) {
 
         Difference explainedBy(@Nullable Explanation given) {
-            return given == null ? this : new Difference(name, false, providerRefundId, line, inFile, inBooks, given);
+            return given == null
+                    ? this
+                    : new Difference(name, false, providerRefundId, digest, isReturn, line, inFile, inBooks, given);
         }
     }
 

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
 import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.Sha256;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.Orphans;
@@ -16,12 +17,15 @@ import dev.refundfence.store.settlement.Statement.Explanation;
 import dev.refundfence.store.settlement.Statement.InBooks;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -35,6 +39,8 @@ public final class Statements {
 
     // A refund that was "not yet" in one file must be "missing" in a later one, also if payouts are monthly.
     private static final Duration CARRIED_FOR = Duration.ofDays(35);
+
+    private static final int DIGEST_LENGTH = 32;
 
     private final Transactions transactions;
 
@@ -67,49 +73,74 @@ public final class Statements {
             }
             explained(file.content(), found).forEach(tally::add);
         });
-        Instant from = since == null ? carriedFrom(file, tally.firstBooking()) : since;
-        absent(file).forEachBatch(from, absent -> {
-            absent.forEach(refund -> tally.add(
-                    refund.onlyItsReturn() ? Tally.Column.CAME_BACK_IN_BOOKS : Tally.Column.REFUNDED_IN_BOOKS,
-                    refund.books().amount()));
+        Instant own = since == null ? periodFrom(file, tally.firstBooking()) : since;
+        Instant from = since == null ? carriedFrom(file, own) : since;
+        Consumer<List<Absent>> add = found -> {
+            found.forEach(refund -> add(tally, refund, own));
             explained(
                             file.content(),
-                            absent.stream()
+                            found.stream()
                                     .map(refund -> difference(refund, now.minus(delay)))
                                     .toList())
                     .forEach(tally::add);
-        });
+        };
+        AbsentRefunds absent = absent(file);
+        absent.forEachBatch(from, until(file), add);
+        add.accept(absent.returns(from, until(file)));
+        if (file.content().periodUntil() != null) {
+            absent.forEachBatch(
+                    until(file).plus(1, ChronoUnit.MICROS),
+                    until(file).plus(delay),
+                    later -> tally.addAfterLastRow(later.size()));
+        }
         return tally.statement(file, now, from, until(file));
+    }
+
+    private static void add(Tally tally, Absent refund, Instant periodFrom) {
+        if (!refund.since().isBefore(periodFrom)) {
+            tally.add(
+                    refund.isReturn() ? Tally.Column.CAME_BACK_IN_BOOKS : Tally.Column.REFUNDED_IN_BOOKS,
+                    refund.books().amount());
+        } else if (!refund.isReturn()) {
+            tally.add(Tally.Column.CARRIED_OVER, refund.books().amount());
+        }
     }
 
     /**
      * Records why a difference needs nothing more, in every statement of the account. Books nothing. The first
      * explanation stays.
      *
-     * @param name the {@link DifferenceKind#word} that the operator saw
+     * @param digest the {@link Difference#digest} that the operator saw
      * @param reason at most 500 characters
      * @return false, and nothing is stored, if the refund has no such open difference now
      */
     public boolean explain(
-            SettlementFile file, Duration delay, String providerRefundId, String name, String operator, String reason) {
+            SettlementFile file,
+            Duration delay,
+            String providerRefundId,
+            String digest,
+            String operator,
+            String reason) {
         Content account = file.content();
         return transactions.write(sql -> {
             Instant dueBefore = DatabaseClock.read(sql).minus(delay);
-            boolean exists = Stream.concat(
+            Optional<Difference> seen = Stream.concat(
                             new Comparison(transactions, file)
                                     .of(sql, List.of(providerRefundId)).stream().flatMap(Statements::difference),
                             absent(file).of(sql, providerRefundId).stream()
                                     .map(refund -> difference(refund, dueBefore)))
-                    .anyMatch(
-                            difference -> difference.open() && difference.name().equals(name));
-            if (!exists) {
+                    .filter(difference ->
+                            difference.open() && difference.digest().equals(digest))
+                    .findFirst();
+            if (seen.isEmpty()) {
                 return false;
             }
             sql.insertInto(SETTLEMENT_EXPLANATIONS)
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER, account.provider())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT, account.account())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID, providerRefundId)
-                    .set(SETTLEMENT_EXPLANATIONS.DIFFERENCE, name)
+                    .set(SETTLEMENT_EXPLANATIONS.DIFFERENCE, seen.get().name())
+                    .set(SETTLEMENT_EXPLANATIONS.DIGEST, digest)
                     .set(SETTLEMENT_EXPLANATIONS.EXPLAINED_BY, operator)
                     .set(SETTLEMENT_EXPLANATIONS.REASON, reason)
                     .set(SETTLEMENT_EXPLANATIONS.AT, DatabaseClock.NOW)
@@ -140,17 +171,20 @@ public final class Statements {
     }
 
     private AbsentRefunds absent(SettlementFile file) {
-        return new AbsentRefunds(transactions, file.content(), until(file));
+        return new AbsentRefunds(transactions, file.content());
     }
 
     private static Instant until(SettlementFile file) {
         return Objects.requireNonNullElse(file.content().periodUntil(), file.broughtAt());
     }
 
-    /** Never earlier than the account's first file: nobody has brought the files of the time before. */
-    private Instant carriedFrom(SettlementFile file, @Nullable Instant firstBooking) {
-        Instant own = Objects.requireNonNullElse(
+    private static Instant periodFrom(SettlementFile file, @Nullable Instant firstBooking) {
+        return Objects.requireNonNullElse(
                 file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.broughtAt()));
+    }
+
+    /** Never earlier than the account's first file: nobody has brought the files of the time before. */
+    private Instant carriedFrom(SettlementFile file, Instant own) {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
                         .from(SETTLEMENT_FILES)
@@ -165,19 +199,40 @@ public final class Statements {
         if (kind == null) {
             return Stream.empty();
         }
-        SettlementLine line = refund.here().getFirst();
+        SettlementLine line = refund.shown();
         Books.Refund books = refund.books();
         InBooks inBooks = books == null
                 ? null
                 : new InBooks(books.scope(), books.operationKey(), books.paymentId(), books.state(), books.amount());
         return Stream.of(new Difference(
-                kind.word(), refund.isOpen(), line.providerRefundId(), line.line(), line.amount(), inBooks, null));
+                kind.word(),
+                refund.isOpen(),
+                line.providerRefundId(),
+                digest(kind, refund.facts()),
+                false,
+                line.line(),
+                line.amount(),
+                inBooks,
+                null));
     }
 
     private static Difference difference(Absent refund, Instant dueBefore) {
         boolean isDue = !refund.since().isAfter(dueBefore);
         DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
-        return new Difference(kind.word(), isDue, refund.providerRefundId(), null, null, refund.books(), null);
+        return new Difference(
+                kind.word(),
+                isDue,
+                refund.providerRefundId(),
+                digest(kind, refund.isReturn() + " " + refund.books().amount()),
+                refund.isReturn(),
+                null,
+                null,
+                refund.books(),
+                null);
+    }
+
+    private static String digest(DifferenceKind kind, String facts) {
+        return Sha256.hex(kind.word() + " " + facts).substring(0, DIGEST_LENGTH);
     }
 
     private List<Difference> explained(Content account, List<Difference> differences) {
@@ -194,11 +249,11 @@ public final class Statements {
                                 .toList()))
                         .fetch())
                 .forEach(row -> given.put(
-                        List.of(row.getProviderRefundId(), row.getDifference()),
+                        List.of(row.getProviderRefundId(), row.getDigest()),
                         new Explanation(row.getExplainedBy(), row.getReason(), row.getAt())));
         return differences.stream()
                 .map(difference ->
-                        difference.explainedBy(given.get(List.of(difference.providerRefundId(), difference.name()))))
+                        difference.explainedBy(given.get(List.of(difference.providerRefundId(), difference.digest()))))
                 .toList();
     }
 }

@@ -27,7 +27,8 @@ final class Tally {
         REFUNDED_IN_FILE,
         REFUNDED_IN_BOOKS,
         CAME_BACK_IN_FILE,
-        CAME_BACK_IN_BOOKS
+        CAME_BACK_IN_BOOKS,
+        CARRIED_OVER
     }
 
     private static final class Kind {
@@ -41,6 +42,7 @@ final class Tally {
     private final Map<DifferenceKind, Kind> kinds = new EnumMap<>(DifferenceKind.class);
     private long beforeSince;
     private long notCompared;
+    private long afterLastRow;
     private @Nullable Instant firstBooking;
 
     void add(Column column, Money amount) {
@@ -98,6 +100,10 @@ final class Tally {
         }
     }
 
+    void addAfterLastRow(int refunds) {
+        afterLastRow += refunds;
+    }
+
     void leaveOut() {
         beforeSince++;
     }
@@ -115,7 +121,8 @@ final class Tally {
                 sum.getOrDefault(Column.REFUNDED_IN_FILE, Sum.ZERO),
                 sum.getOrDefault(Column.REFUNDED_IN_BOOKS, Sum.ZERO),
                 sum.getOrDefault(Column.CAME_BACK_IN_FILE, Sum.ZERO),
-                sum.getOrDefault(Column.CAME_BACK_IN_BOOKS, Sum.ZERO))));
+                sum.getOrDefault(Column.CAME_BACK_IN_BOOKS, Sum.ZERO),
+                sum.getOrDefault(Column.CARRIED_OVER, Sum.ZERO))));
         List<Count> counts = new ArrayList<>();
         List<Difference> differences = new ArrayList<>();
         kinds.forEach((name, kind) -> {
@@ -125,6 +132,7 @@ final class Tally {
             differences.addAll(kind.others);
         });
         long open = counts.stream().mapToLong(Count::open).sum();
-        return new Statement(file, now, since, until, open, totals, counts, differences, beforeSince, notCompared);
+        return new Statement(
+                file, now, since, until, open, totals, counts, differences, beforeSince, afterLastRow, notCompared);
     }
 }
