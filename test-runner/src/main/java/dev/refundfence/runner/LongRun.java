@@ -13,7 +13,7 @@ enum LongRun {
     CRASHES(3, 90, "-Dcrash.cells=5"),
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
     MARIADB(4, 6, "-Dscripts.count=100"),
-    MODEL(5, 16, "-Dscripts.count=200", "-Dstories.count=400"),
+    MODEL(5, 22, "-Dscripts.count=200", "-Dstories.count=400"),
     INSTANCES(6, 15, "-Dbudget.backlog=100"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 
