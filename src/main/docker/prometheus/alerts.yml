@@ -56,12 +56,18 @@ groups:
           runbook: docs/runbook.md#refundreviewswaiting
 
       - alert: RefundApprovalsWaiting
-        expr: max(refund_held{reason="approval"}) > 0
-        for: 24h
+        expr: max(refund_oldest_held_age_seconds{reason="approval"}) > 86400
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} refunds wait for an approval"
+          summary: "A refund has waited for its approval for {{ $value | humanizeDuration }}"
           runbook: docs/runbook.md#refundapprovalswaiting
+
+      - alert: RefundHeldByDispute
+        expr: max(refund_oldest_held_age_seconds{reason="disputed"}) > 30 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "A dispute has held a refund for {{ $value | humanizeDuration }}"
+          runbook: docs/runbook.md#refundheldbydispute
 
       - alert: RefundSucceededAfterFailed
         expr: max(refund_review_open{reason="succeeded_after_failed"}) > 0
@@ -82,7 +88,7 @@ groups:
         expr: max(refund_review_open{reason="paid_both_ways"}) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} refunds were paid another way, and their provider now reports a success"
+          summary: "{{ $value }} refunds were paid another way, and their provider now reports a payout"
           runbook: docs/runbook.md#refundpaidbothways
 
       - alert: RefundEvidenceUnconfirmed

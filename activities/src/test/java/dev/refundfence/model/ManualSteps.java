@@ -104,7 +104,7 @@ final class ManualSteps {
                     () -> "the operator orders: look up again",
                     next -> resume(next, Resolution.LOOK_UP_AGAIN));
         }
-        if (!world.job.paidAnotherWay && mayRelease(world) && !hasProvenSuccess(world)) {
+        if (!world.job.paidAnotherWay && mayRelease(world) && !hasProvenSuccess(world) && !mayBePaying(world)) {
             choices.fault(Fault.OPERATOR, () -> "the operator records: paid another way", this::payAnotherWay);
         }
     }
@@ -113,6 +113,12 @@ final class ManualSteps {
     private static boolean hasProvenSuccess(World world) {
         Evidence all = Evidence.stored(world);
         return world.job.state != RefundState.RETURNED && (all.succeededAnew() || all.succeededFirst());
+    }
+
+    static boolean mayBePaying(World world) {
+        return world.job.state == RefundState.MANUAL_REVIEW
+                && Evidence.replies(world, CallOutcome.PENDING) != 0
+                && !Evidence.stored(world).failed();
     }
 
     /** Like a release, it is wrong if the provider hid the refund. */

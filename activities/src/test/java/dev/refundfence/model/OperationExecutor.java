@@ -107,7 +107,7 @@ final class OperationExecutor {
             case RETURNED -> true;
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
-        return unpaid && !world.job.paidAnotherWay;
+        return unpaid && !world.job.paidAnotherWay && !ManualSteps.mayBePaying(world);
     }
 
     private void cancel(World world, Operation.Cancel cancel) {

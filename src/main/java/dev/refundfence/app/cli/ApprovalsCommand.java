@@ -59,6 +59,7 @@ final class ApprovalsCommand implements Callable<Integer> {
                             "payment_id",
                             "amount_minor",
                             "currency",
+                            "outside_minor",
                             "provider",
                             "requested_by",
                             "since"));

@@ -73,6 +73,7 @@ class BacklogGauges {
         show("refund.oldest.open.age", rows("provider", oldestAges(open.jobs())));
         show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         show("refund.held", rows("reason", open.held()));
+        show("refund.oldest.held.age", rows("reason", open.longestHeld()));
         show("refund.provider.paused", rows("provider", paused(open)));
         show("refund.orphans.open", Map.of(Tags.empty(), open.orphans()));
         show("refund.events.dead", Map.of(Tags.empty(), open.deadEvents()));

@@ -86,8 +86,8 @@ final class OrderEndpointDocs {
                     codes(RequestProblem.NOT_FOUND)),
             new EndpointDoc(
                     "PaymentsController.dispute",
-                    "Set or clear a payment's dispute; a disputed payment is not refunded",
-                    new PaymentsController.DisputeBody(true),
+                    "Set or clear a payment's dispute, or report one as lost; a disputed payment is not refunded",
+                    new PaymentsController.DisputeBody(true, null, null),
                     false,
                     PAYMENT,
                     ANSWERED,

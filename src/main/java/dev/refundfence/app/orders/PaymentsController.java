@@ -4,6 +4,7 @@ import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRefusal;
@@ -69,8 +70,11 @@ class PaymentsController {
             long capturedMinor,
             String currency) {}
 
-    /** The body that sets or clears a dispute. */
-    record DisputeBody(boolean disputed) {}
+    /** The body that sets or clears a dispute, and may report one as lost: by {@code lostMinor}, or else wholly. */
+    record DisputeBody(
+            boolean disputed,
+            @Nullable String lostDisputeId,
+            @Nullable Long lostMinor) {}
 
     @PutMapping
     ResponseEntity<PaymentAnswer> register(HttpServletRequest request, @PathVariable String paymentId) {
@@ -95,11 +99,27 @@ class PaymentsController {
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
         RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
         Scope scope = new Scope(call.scope());
+        // Before the flag is cleared, so that the lost amount is never refundable.
+        bookLoss(scope, named(paymentId), call.body());
         StoredPayment stored = payments.dispute(
                         scope, named(paymentId), call.body().disputed())
                 .orElseThrow(() -> notFound(paymentId));
         holds.recheck(scope, paymentId).forEach(waker::wake);
         return PaymentAnswer.of(stored);
+    }
+
+    private void bookLoss(Scope scope, String paymentId, DisputeBody body) {
+        String id = body.lostDisputeId();
+        Long minor = body.lostMinor();
+        if (minor != null && (id == null || minor < 1 || minor > Money.MAX_MINOR)) {
+            throw StrictJson.invalid("lost_minor must be from 1 to " + Money.MAX_MINOR + ", and needs lost_dispute_id");
+        }
+        if (id != null) {
+            if (!OperationKey.isValid(id)) {
+                throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
+            }
+            payments.loseDispute(scope, paymentId, id, minor);
+        }
     }
 
     @GetMapping

@@ -102,7 +102,7 @@ final class ReviewService {
                                 + now.attempt().number() + ", or a newer proposal was made"
                                 + ", or new evidence has not been evaluated yet, or a failed refund"
                                 + " lacks the provider's own proof of that success, or (paid_another_way) it is not owed:"
-                                + " it was refused at acceptance, or is paid already");
+                                + " it was refused at acceptance, is paid already, or its provider may be paying it");
             case TooEarly early ->
                 throw new ProblemException(
                         OperatorProblem.TOO_EARLY,

@@ -58,7 +58,16 @@ class MetricNamesTest {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
         EVERYTHING.forEach(metrics::onEvent);
         Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3, Duration.ofMinutes(2));
-        new BacklogGauges(() -> new Backlog(List.of(jobs), Map.of(), Map.of("approval", 0L), Map.of(), 0, 0), REGISTRY)
+        new BacklogGauges(
+                        () -> new Backlog(
+                                List.of(jobs),
+                                Map.of(),
+                                Map.of("approval", 0L),
+                                Map.of("approval", 0L),
+                                Map.of(),
+                                0,
+                                0),
+                        REGISTRY)
                 .read();
     }
 

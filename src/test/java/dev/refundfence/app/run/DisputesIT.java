@@ -75,6 +75,20 @@ class DisputesIT {
         assertThat(SHOP.differences()).isEmpty();
     }
 
+    @Test
+    void shop_reports_a_loss_once_and_does_not_take_the_place_of_stripes_report() {
+        takes("told");
+        String path = "/v1/payments/told/dispute";
+        String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp_told\",\"lost_minor\":100}";
+        assertThat(caller.post(path, null, lost.replace("100", "-100")).brief()).isEqualTo("400 body_invalid");
+
+        caller.post(path, null, lost);
+        assertThat(caller.post(path, null, lost).text("refundable_minor")).isEqualTo("9900");
+        tell("closed", "told", "lost", 3_000);
+
+        assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("6900");
+    }
+
     private OrdersCaller.Response refund(String key, String payment) {
         return caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, 3_000, "EUR"));
     }

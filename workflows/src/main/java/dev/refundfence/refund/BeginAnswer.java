@@ -34,6 +34,8 @@ public sealed interface BeginAnswer {
         NOT_APPROVED,
         /** The payment is disputed. */
         DISPUTED,
+        /** An operator has recorded that the refund was paid another way, and that is neither approved nor dismissed. */
+        TRANSFER_UNAPPROVED,
         /** Money was given back in another way, and the payment no longer covers its open refunds. */
         EXCEEDS_REFUNDABLE,
         /** A refund made elsewhere may have paid the same debt. The detail begins with this code and names that refund. */

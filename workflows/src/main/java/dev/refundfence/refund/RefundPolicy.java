@@ -153,6 +153,9 @@ public final class RefundPolicy {
         if (notSent.why().startsWith(BeginAnswer.Reason.REFUNDED_OUTSIDE.word())) {
             return new Review(ReviewReason.REFUNDED_OUTSIDE, why);
         }
+        if (notSent.why().equals(BeginAnswer.Reason.TRANSFER_UNAPPROVED.word())) {
+            return review(ReviewReason.TRANSFER_UNAPPROVED, "not sent: it may have been paid another way");
+        }
         if (facts.openSends().isEmpty() && notSent.why().equals(DISPUTE_LOST)) {
             return new Fail(DISPUTE_LOST);
         }

@@ -24,6 +24,8 @@ public enum ReviewReason {
     EXCEEDS_REFUNDABLE,
     /** A refund made elsewhere may have paid the same debt, so no send may begin. */
     REFUNDED_OUTSIDE,
+    /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */
+    TRANSFER_UNAPPROVED,
     /** The provider declined every send because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */

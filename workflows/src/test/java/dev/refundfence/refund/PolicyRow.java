@@ -132,6 +132,13 @@ enum PolicyRow {
     NOT_SENT_ALTERED("NotSent", "the stored request does not match the order", "review request_altered", """
             at once | claim-send 0 | altered | usual | 1 | review request_altered
             """),
+    NOT_SENT_TRANSFER(
+            "NotSent",
+            "a proposal of `paid_another_way` is neither approved nor dismissed",
+            "review transfer_unapproved",
+            """
+            at once | send 0 unknown, claim-send 400 | transfer | usual | 401 | review transfer_unapproved
+            """),
     NOT_SENT_DISPUTE_LOST(
             "NotSent",
             "a dispute was lost since the refund was accepted, and no send is open",

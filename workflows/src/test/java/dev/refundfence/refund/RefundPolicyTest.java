@@ -98,6 +98,7 @@ class RefundPolicyTest {
             case "not_sent" -> new NotSent("connect_refused");
             case "altered" -> new NotSent("request_altered");
             case "disputed" -> new NotSent("disputed");
+            case "transfer" -> new NotSent("transfer_unapproved");
             case "lost" -> new NotSent("dispute_lost");
             case "outside" -> new NotSent("refunded_outside: 30.00 EUR");
             case "exceeds" -> new NotSent("exceeds_refundable");

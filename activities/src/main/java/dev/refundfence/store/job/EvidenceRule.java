@@ -29,6 +29,12 @@ import org.slf4j.LoggerFactory;
  * for a claim, and stays unread until that claim's write has evaluated it.
  */
 public final class EvidenceRule {
+    /** The outcomes by which a provider says that it has paid or is paying, as ordered or not. */
+    public static final Set<String> PAYOUTS = Set.of(
+            new Succeeded("").word(),
+            new ProviderOutcome.Pending("", "").word(),
+            new ProviderOutcome.Mismatch("").word());
+
     private static final Logger LOG = LoggerFactory.getLogger(EvidenceRule.class);
 
     private EvidenceRule() {}
@@ -39,12 +45,12 @@ public final class EvidenceRule {
      * @return whether the refund is due earlier now, so that its workflow must be woken
      */
     public static boolean arrived(LockedRefund refund, Observation observation) {
-        if (isPaidAnotherWay(refund) && observation.outcome() instanceof Succeeded) {
+        if (isPaidAnotherWay(refund) && PAYOUTS.contains(observation.outcome().word())) {
             // Even a hint raises the alert: the sooner a person knows, the likelier the transfer can be recalled.
             Transactions.afterCommit(
                     refund.sql,
                     () -> LOG.error(
-                            "paid_both_ways: job {} was paid another way, and its provider now reports a success",
+                            "paid_both_ways: job {} was paid another way, and its provider now reports a payout",
                             refund.row.getId()));
         }
         if (!matters(refund, observation)) {

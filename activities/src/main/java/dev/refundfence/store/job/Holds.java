@@ -3,8 +3,10 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
@@ -20,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class Holds {
     /** The {@code decision} in {@code refund_approvals} that allows a send. */
     public static final String APPROVED = "approved";
+
+    /** Selects the rows of {@code refund_jobs} for which {@link #hasUnapprovedTransfer} is true. */
+    public static final Condition HAS_UNAPPROVED_TRANSFER = lastTransferResolution(
+                    REVIEW_RESOLUTIONS.APPLIED_AT.isNull())
+            .gt(lastTransferResolution(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
 
     private static final Map<Reason, Hold> PASSING =
             Map.of(Reason.DISPUTED, Hold.DISPUTED, Reason.NOT_APPROVED, Hold.APPROVAL);
@@ -54,7 +64,16 @@ public final class Holds {
         if (history.disputed()) {
             return Reason.DISPUTED;
         }
+        // A transfer is proposed in review at the earliest, so a first claim needs no query.
+        if (refund.row.getAttempt() > 1 && hasUnapprovedTransfer(refund.sql, refund.row.getId())) {
+            return Reason.TRANSFER_UNAPPROVED;
+        }
         return history.exceeded() ? Reason.EXCEEDS_REFUNDABLE : null;
+    }
+
+    /** Whether an operator has proposed {@code paid_another_way}, at any attempt, and it is neither approved nor dismissed. */
+    public static boolean hasUnapprovedTransfer(DSLContext sql, long jobId) {
+        return sql.fetchExists(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId), HAS_UNAPPROVED_TRANSFER);
     }
 
     /** Whether the refund needs an approval and has none for its present {@link #digest}. */
@@ -113,6 +132,19 @@ public final class Holds {
         }
         refund.update();
         return true;
+    }
+
+    /** The id of the refund's newest such proposal of a transfer or applied dismissal; 0 if there is none. */
+    private static Field<Long> lastTransferResolution(Condition which) {
+        Condition dismissed =
+                REVIEW_RESOLUTIONS.RESOLUTION.eq("dismiss").and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull());
+        return DSL.field(DSL.select(DSL.coalesce(DSL.max(REVIEW_RESOLUTIONS.ID), DSL.inline(0L)))
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), which)
+                .and(REVIEW_RESOLUTIONS
+                        .RESOLUTION
+                        .eq(Cause.PAID_ANOTHER_WAY.word())
+                        .or(dismissed)));
     }
 
     private static void set(RefundJobsRecord row, Hold hold) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.impl.DSL;
 
@@ -43,6 +44,10 @@ public final class BacklogCounts {
             .filter(state -> !state.isClosed())
             .toList();
 
+    // Setting the hold is the last change of a held row.
+    private static final Field<Long> LONGEST_HELD = DSL.field(
+            "COALESCE(TIMESTAMPDIFF(SECOND, MIN({0}), {1}), 0)", Long.class, REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
+
     private final Transactions transactions;
 
     public BacklogCounts(Transactions transactions) {
@@ -55,6 +60,7 @@ public final class BacklogCounts {
      * @param jobs open refunds; for each provider that ever had one, every open state is there, with zero if need be
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, for every cause
+     * @param longestHeld for how many seconds the refund that is held longest has been, for every cause; zero if there is none
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans the open orphans among the newest {@link BacklogCounts#MOST_ORPHANS} observations without a refund
      * @param deadEvents how many outgoing events were given up
@@ -63,6 +69,7 @@ public final class BacklogCounts {
             List<Jobs> jobs,
             Map<String, Long> reviews,
             Map<String, Long> held,
+            Map<String, Long> longestHeld,
             Map<String, Boolean> paused,
             long orphans,
             long deadEvents) {
@@ -71,6 +78,7 @@ public final class BacklogCounts {
             jobs = List.copyOf(jobs);
             reviews = Map.copyOf(reviews);
             held = Map.copyOf(held);
+            longestHeld = Map.copyOf(longestHeld);
             paused = Map.copyOf(paused);
         }
 
@@ -89,8 +97,14 @@ public final class BacklogCounts {
      * @throws DatabaseFailedException if the database is unavailable
      */
     public Backlog read() {
-        return transactions.read(
-                sql -> new Backlog(jobs(sql), reviews(sql), held(sql), paused(sql), orphans(sql), deadEvents(sql)));
+        return transactions.read(sql -> new Backlog(
+                jobs(sql),
+                reviews(sql),
+                ofHeld(sql, DSL.count()),
+                ofHeld(sql, LONGEST_HELD),
+                paused(sql),
+                orphans(sql),
+                deadEvents(sql)));
     }
 
     /**
@@ -135,8 +149,10 @@ public final class BacklogCounts {
                 .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
         reviews.put(OpenReview.SUCCEEDED_AFTER_FAILED, succeededAfterFailed(sql));
         reviews.put(OpenReview.PAID_BOTH_WAYS, (long) sql.fetchCount(REFUND_JOBS, Reviews.IS_PAID_BOTH_WAYS));
-        reviews.put(
-                OpenReview.TRANSFER_UNAPPROVED, (long) sql.fetchCount(REFUND_JOBS, Reviews.HAS_UNAPPROVED_TRANSFER));
+        reviews.merge(
+                OpenReview.TRANSFER_UNAPPROVED,
+                (long) sql.fetchCount(REFUND_JOBS, Reviews.HAS_UNAPPROVED_TRANSFER),
+                Long::sum);
         for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
             reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
         }
@@ -154,9 +170,17 @@ public final class BacklogCounts {
                 .value1();
     }
 
-    private static Map<String, Long> held(DSLContext sql) {
-        return Arrays.stream(Hold.values()).map(Hold::word).collect(Collectors.toMap(hold -> hold, hold ->
-                (long) sql.fetchCount(REFUND_JOBS, REFUND_JOBS.HOLD.eq(hold))));
+    private static Map<String, Long> ofHeld(DSLContext sql, Field<? extends Number> aggregate) {
+        return Arrays.stream(Hold.values())
+                .map(Hold::word)
+                .collect(Collectors.toMap(
+                        hold -> hold,
+                        hold -> sql.select(aggregate)
+                                .from(REFUND_JOBS)
+                                .where(REFUND_JOBS.HOLD.eq(hold))
+                                .fetchSingle()
+                                .value1()
+                                .longValue()));
     }
 
     private static Map<String, Boolean> paused(DSLContext sql) {

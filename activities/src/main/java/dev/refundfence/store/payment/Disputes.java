@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * dispute sets {@code payments.disputed}; a lost one is booked as money that is gone.
  */
 public final class Disputes {
+    // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
+    static final String OF_CALLER = "caller:";
+
     private Disputes() {}
 
     /** Stores the report. Idempotent. Returns whether it is new and its payment is registered. */
@@ -54,7 +57,8 @@ public final class Disputes {
         PaymentsRecord payment = lock(sql, at);
         if (payment != null) {
             // The late opening of a dispute that is over must not clear a flag that the caller has set since.
-            apply(sql, payment, reports(sql, at), dispute.status() != Status.OPEN);
+            boolean mayClear = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
+            apply(sql, payment, reports(sql, at), mayClear);
         }
         return payment != null;
     }
@@ -108,7 +112,13 @@ public final class Disputes {
                 sql,
                 payment.getScope(),
                 payment.getPaymentId(),
-                new OutsideMoney.Entry(OutsideMoney.Kind.DISPUTE, lost.getDisputeId(), state, amount, "event", null));
+                new OutsideMoney.Entry(
+                        OutsideMoney.Kind.DISPUTE,
+                        lost.getDisputeId(),
+                        state,
+                        amount,
+                        lost.getDisputeId().startsWith(OF_CALLER) ? "caller" : "event",
+                        null));
     }
 
     /** The reports of each of the payment's disputes. */

@@ -85,7 +85,7 @@ public final class OutsideMoney {
      *
      * @param reference the id of the provider's refund, of the dispute or of the transfer; at most 255 characters
      * @param amount more than zero; null if unknown
-     * @param source where we learnt of it: {@code event}, {@code lookup}, {@code settlement} or {@code operator}; the first is kept
+     * @param source where we learnt of it: {@code event}, {@code lookup}, {@code settlement}, {@code caller} or {@code operator}; the first is kept
      * @param observationId that evidence; null if none is stored
      */
     public record Entry(

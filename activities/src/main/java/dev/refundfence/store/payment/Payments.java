@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.Scope;
@@ -145,6 +146,30 @@ public final class Payments {
                     .execute();
             return Optional.ofNullable(Balances.find(sql, scope.value(), paymentId))
                     .map(StoredPayment::of);
+        });
+    }
+
+    /**
+     * Books a dispute that the caller reports as lost. It cannot be undone, and leaves the provider's reports alone.
+     * Idempotent by {@code disputeId}, whose first amount stays. Does nothing if this caller has no such payment.
+     *
+     * @param disputeId of the same form as an operation key
+     * @param lostMinor above zero, in the payment's currency; null for the whole payment
+     */
+    public void loseDispute(Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor) {
+        find(scope, paymentId).map(StoredPayment::payment).ifPresent(payment -> {
+            Money lost = lostMinor == null
+                    ? payment.captured()
+                    : new Money(lostMinor, payment.captured().currency());
+            Disputes.store(
+                    transactions,
+                    payment.at(),
+                    new Dispute(
+                            Disputes.OF_CALLER + disputeId,
+                            List.of(payment.at().providerPaymentId()),
+                            Dispute.Status.LOST,
+                            lost,
+                            null));
         });
     }
 

@@ -47,6 +47,7 @@ public final class Approvals {
      * @param requestedBy the operator who asked; null if its caller did
      * @param since when it was accepted, by the database's clock
      * @param digest covers what would be sent; a decision must repeat it
+     * @param outsideMinor what has left the payment other than by our refunds, which may be this very debt
      */
     public record Waiting(
             long id,
@@ -61,9 +62,10 @@ public final class Approvals {
             @Nullable String reason,
             @Nullable String requestedBy,
             Instant since,
-            String digest) {
+            String digest,
+            long outsideMinor) {
 
-        static Waiting of(RefundJobsRecord row, String providerPaymentId) {
+        static Waiting of(RefundJobsRecord row, String providerPaymentId, Long outsideMinor) {
             return new Waiting(
                     row.getId(),
                     row.getScope(),
@@ -77,7 +79,8 @@ public final class Approvals {
                     row.getReason(),
                     row.getRequestedBy(),
                     row.getCreatedAt(),
-                    Holds.digest(row, providerPaymentId));
+                    Holds.digest(row, providerPaymentId),
+                    outsideMinor);
         }
     }
 
@@ -114,7 +117,7 @@ public final class Approvals {
     }
 
     private List<Waiting> held(Condition which, int limit) {
-        return transactions.read(sql -> sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID)
+        return transactions.read(sql -> sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID, PAYMENTS.OUTSIDE_MINOR)
                 .from(REFUND_JOBS)
                 .join(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))

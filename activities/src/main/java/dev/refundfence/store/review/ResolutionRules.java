@@ -8,6 +8,7 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundFacts;
@@ -15,7 +16,9 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.RefundHistory;
@@ -123,7 +126,7 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
                         REFUND_JOBS.ID.eq(job.getId()),
                         Reviews.hasOpenAlert(OpenReview.LATE_EVIDENCE_UNCONFIRMED)
                                 .or(Reviews.IS_PAID_BOTH_WAYS)
-                                .or(Reviews.HAS_UNAPPROVED_TRANSFER));
+                                .or(Holds.HAS_UNAPPROVED_TRANSFER));
             case PAID_ANOTHER_WAY -> isStillOwed();
             case CONFIRM_SUCCEEDED -> state() == RefundState.MANUAL_REVIEW || state() == RefundState.FAILED;
             case CONFIRM_NOTHING_MOVED, LOOK_UP_AGAIN, SEND_AGAIN -> state() == RefundState.MANUAL_REVIEW;
@@ -136,7 +139,8 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
     // A refund that was refused at acceptance was never owed.
     private boolean isStillOwed() {
         boolean unpaid = switch (state()) {
-            case MANUAL_REVIEW, FAILED -> !isProven(DSL.noCondition());
+            case MANUAL_REVIEW -> !isProven(DSL.noCondition()) && !mayBePaying();
+            case FAILED -> !isProven(DSL.noCondition());
             case RETURNED -> true;
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
@@ -145,6 +149,19 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
                         REFUND_TRANSITIONS,
                         REFUND_TRANSITIONS.JOB_ID.eq(job.getId()),
                         REFUND_TRANSITIONS.CAUSE.in(Cause.REFUSED.word(), Cause.PAID_ANOTHER_WAY.word()));
+    }
+
+    // Closing the refund would end the look-ups that show how this ends.
+    private boolean mayBePaying() {
+        List<ProviderOutcome> proofs = history.observations().stream()
+                .filter(Observation::verified)
+                .map(Observation::outcome)
+                .toList();
+        boolean failed = proofs.stream().anyMatch(Failed.class::isInstance);
+        return proofs.stream()
+                .anyMatch(proof -> proof instanceof ProviderOutcome.Mismatch
+                        || proof instanceof ProviderOutcome.Ambiguous
+                        || (proof instanceof ProviderOutcome.Pending && !failed));
     }
 
     // Unread evidence may prove that money moved.

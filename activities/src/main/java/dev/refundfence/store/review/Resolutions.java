@@ -23,6 +23,7 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
@@ -67,12 +68,22 @@ public final class Resolutions {
                 sql, proposal, (refund, stored) -> TransactionResult.commit(new AwaitingApproval(stored.id()))));
     }
 
-    /** Like {@link #propose}, but applies it at once. For resolutions that need no approval. */
+    /** Like {@link #propose}, but applies it at once. For resolutions that need no approval; whatever decides a transfer needs one. */
     public ResolutionAnswer applyAlone(Proposal proposal) {
         return orAmbiguous(
                 proposal.moved(),
-                () -> transactions.run(
-                        sql -> checkAndStore(sql, proposal, (refund, stored) -> apply(refund, stored, null))));
+                () -> transactions.run(sql -> checkAndStore(
+                        sql,
+                        proposal,
+                        (refund, stored) -> decidesTransfer(sql, proposal)
+                                ? TransactionResult.commit(new AwaitingApproval(stored.id()))
+                                : apply(refund, stored, null))));
+    }
+
+    private static boolean decidesTransfer(DSLContext sql, Proposal proposal) {
+        return proposal.resolution() == Resolution.PAID_ANOTHER_WAY
+                || (proposal.resolution() == Resolution.DISMISS
+                        && Holds.hasUnapprovedTransfer(sql, proposal.seen().jobId()));
     }
 
     private TransactionResult<ResolutionAnswer> checkAndStore(

@@ -8,7 +8,6 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.VerifyDecision;
@@ -16,6 +15,8 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
@@ -58,23 +59,21 @@ public final class Reviews {
     private static final Condition HAS_TRANSFER = REFUND_JOBS.ID.in(
             DSL.select(REVIEW_RESOLUTIONS.JOB_ID).from(REVIEW_RESOLUTIONS).where(IS_TRANSFER));
 
-    /**
-     * Selects refunds that were paid another way, and whose provider has reported a success that no operator has seen: one
-     * that is newer than the last proposal that was applied.
-     */
+    /** Selects refunds with a transfer, approved or not, whose provider has since reported a payout that nobody has dismissed. */
     public static final Condition IS_PAID_BOTH_WAYS = HAS_TRANSFER
-            .and(REFUND_JOBS.FAILURE_CODE.isNotDistinctFrom(Resolution.PAID_ANOTHER_WAY.word()))
+            .and(REFUND_JOBS
+                    .FAILURE_CODE
+                    .isNotDistinctFrom(Resolution.PAID_ANOTHER_WAY.word())
+                    .or(Holds.HAS_UNAPPROVED_TRANSFER))
             .andExists(DSL.selectOne()
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                    .and(PROVIDER_OBSERVATIONS.OUTCOME.eq(new ProviderOutcome.Succeeded("").word()))
-                    .and(PROVIDER_OBSERVATIONS.HEARD_AT.gt(DSL.select(DSL.max(REVIEW_RESOLUTIONS.PROPOSED_AT))
-                            .from(REVIEW_RESOLUTIONS)
-                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(PROVIDER_OBSERVATIONS.JOB_ID))
-                            .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()))));
+                    .and(PROVIDER_OBSERVATIONS.OUTCOME.in(EvidenceRule.PAYOUTS))
+                    .and(PROVIDER_OBSERVATIONS.HEARD_AT.gt(seenUntil())));
 
-    /** Selects closed refunds with a proposal of {@code paid_another_way} that was neither applied nor overruled. */
-    public static final Condition HAS_UNAPPROVED_TRANSFER = unapprovedTransfer();
+    /** Selects refunds with a transfer that is neither approved nor dismissed, except those that are listed as reviews anyway. */
+    public static final Condition HAS_UNAPPROVED_TRANSFER =
+            HAS_TRANSFER.and(Holds.HAS_UNAPPROVED_TRANSFER).and(REFUND_JOBS.REVIEW_REASON.isNull());
 
     private static final Field<Long> AGE = DSL.field(
             "TIMESTAMPDIFF(SECOND, {0}, {1})", REFUND_JOBS.ID.getDataType(), REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
@@ -138,7 +137,7 @@ public final class Reviews {
         /** The refund was paid another way, and its provider has since reported a success. */
         public static final String PAID_BOTH_WAYS = "paid_both_ways";
 
-        /** An operator has recorded that a closed refund was paid another way, and a second one must approve that. */
+        /** An operator has recorded that the refund was paid another way, and a second one must approve that. */
         public static final String TRANSFER_UNAPPROVED = "transfer_unapproved";
 
         /** Evidence contradicts a closed refund, and no look-up has confirmed it. */
@@ -236,18 +235,17 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    private static Condition unapprovedTransfer() {
-        // Of the proposals of a transfer and the resolutions that were applied, the newest one is not applied.
-        Field<Boolean> waits = DSL.field(DSL.select(DSL.field(REVIEW_RESOLUTIONS.APPLIED_AT.isNull()))
+    /** When the refund's first transfer, or the last dismissal that was applied, was proposed. */
+    private static Field<Instant> seenUntil() {
+        Condition dismissed = REVIEW_RESOLUTIONS
+                .RESOLUTION
+                .eq(Resolution.DISMISS.word())
+                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull());
+        Field<Instant> transfer = DSL.min(DSL.when(IS_TRANSFER, REVIEW_RESOLUTIONS.PROPOSED_AT));
+        Field<Instant> dismissal = DSL.max(DSL.when(dismissed, REVIEW_RESOLUTIONS.PROPOSED_AT));
+        return DSL.field(DSL.select(DSL.greatest(transfer, DSL.coalesce(dismissal, transfer)))
                 .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                .and(IS_TRANSFER.or(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()))
-                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                .limit(DSL.inline(1)));
-        return HAS_TRANSFER
-                .and(REFUND_JOBS.STATE.in(RefundState.FAILED.word(), RefundState.RETURNED.word()))
-                .and(waits.isTrue());
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)));
     }
 
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {

@@ -65,6 +65,16 @@ public class HoldsTest {
     }
 
     @Test
+    void time_on_hold_is_measured() {
+        report(OPEN);
+        store.rows.execute("UPDATE refund_jobs SET updated_at = updated_at - INTERVAL 31 DAY");
+
+        assertThat(new BacklogCounts(store.transactions).read().longestHeld())
+                .containsEntry("approval", 0L)
+                .hasEntrySatisfying("disputed", seconds -> assertThat(seconds).isGreaterThan(30 * 86_400));
+    }
+
+    @Test
     void claim_sets_a_hold_that_nobody_has_set_and_the_sweep_lifts_one_that_nobody_has_lifted() {
         store.payments.dispute(StoreFixture.SHOP, payment, true);
         assertThat(store.claim(job).refund().dueIn()).isNull();
@@ -134,6 +144,7 @@ public class HoldsTest {
     void held_refund_is_looked_up_after_lost_commits_and_then_held_again() {
         report(OPEN);
         store.transactions.write(sql -> LostCommits.lookUpBeforeSending(sql, DSL.noCondition()));
+        assertThat(sweep.overdue(10, Duration.ZERO)).hasSize(1);
 
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 

@@ -62,6 +62,13 @@ public class ApprovalsTest {
     }
 
     @Test
+    void approver_sees_what_has_left_the_payment_elsewhere() {
+        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L);
+
+        assertThat(approvals.waiting(key).outsideMinor()).isEqualTo(700);
+    }
+
+    @Test
     void another_operator_approves_it_once_and_a_replay_does_nothing() {
         assertThat(approvals.approve(key, digest, "ANN")).isEqualTo(Answer.OWN_REQUEST);
         assertThat(approvals.approve(key, "0".repeat(64), "bob")).isEqualTo(Answer.CHANGED);

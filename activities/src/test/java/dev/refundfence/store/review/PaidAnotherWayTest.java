@@ -3,10 +3,13 @@ package dev.refundfence.store.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("service")
 public class PaidAnotherWayTest {
@@ -125,6 +129,55 @@ public class PaidAnotherWayTest {
     }
 
     @Test
+    void unapproved_transfer_stops_the_send_until_two_people_dismiss_it() {
+        ExpectedVersion review = store.toReview(store.held());
+        long job = review.jobId();
+        store.resolutions.propose(proposal(store, job, Resolution.PAID_ANOTHER_WAY));
+        store.resolutions.applyAlone(proposal(store, job, Resolution.LOOK_UP_AGAIN));
+        store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
+
+        Fence send = store.claimed(job);
+        assertThat(store.begin(send, NextAction.SEND))
+                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.TRANSFER_UNAPPROVED));
+        store.writes.write(send);
+        assertThat(alerts()).containsExactly(OpenReview.TRANSFER_UNAPPROVED);
+
+        assertThat(store.resolutions.applyAlone(proposal(store, job, Resolution.DISMISS)))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        resolve(store, job, Resolution.DISMISS);
+        resolve(store, job, Resolution.SEND_AGAIN);
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void unapproved_transfer_stays_listed_and_raises_the_alert_when_a_success_is_looked_up() {
+        long job = store.closedAsFailed().jobId();
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.resolutions.propose(proposal(store, job, Resolution.PAID_ANOTHER_WAY));
+
+        store.evidenceArrived(job, new Succeeded("pr-late"), false);
+        store.claimed(job);
+
+        assertThat(alerts()).containsExactlyInAnyOrder(OpenReview.TRANSFER_UNAPPROVED, OpenReview.PAID_BOTH_WAYS);
+    }
+
+    static List<ProviderOutcome> otherPayouts() {
+        return List.of(new ProviderOutcome.Pending("pr-other", "processing"), new ProviderOutcome.Mismatch("amount"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherPayouts")
+    void pending_or_differing_payout_forbids_a_transfer_before_and_raises_the_alert_after(ProviderOutcome payout) {
+        store.evidenceArrived(paid(store, RefundState.FAILED), payout, false);
+        assertThat(alerts()).containsExactly(OpenReview.PAID_BOTH_WAYS);
+
+        Fence fence = store.sending();
+        store.answered(fence, NextAction.SEND, payout);
+        assertThat(resolve(store, store.toReview(fence).jobId(), Resolution.PAID_ANOTHER_WAY))
+                .isInstanceOf(ReviewChanged.class);
+    }
+
+    @Test
     void it_waits_for_a_send_that_may_still_be_executed() {
         long job = store.inReview().jobId();
         store.rows.sendsWereBegun(job, "1 MINUTE");
@@ -150,14 +203,18 @@ public class PaidAnotherWayTest {
                         .toList();
     }
 
-    private static ResolutionAnswer resolve(StoreFixture store, long job, Resolution resolution) {
+    private static Proposal proposal(StoreFixture store, long job, Resolution resolution) {
         var row = store.rows.job(job);
-        ResolutionAnswer answer = store.resolutions.propose(new Proposal(
+        return new Proposal(
                 new ExpectedVersion(job, RefundState.of(row.getState()), new Attempt(row.getAttempt())),
                 resolution,
                 new Proposal.Grounds("transfer " + UUID.randomUUID(), "the card is closed"),
                 resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved("pr-" + job, null) : null,
-                "ann"));
+                "ann");
+    }
+
+    private static ResolutionAnswer resolve(StoreFixture store, long job, Resolution resolution) {
+        ResolutionAnswer answer = store.resolutions.propose(proposal(store, job, resolution));
         return answer instanceof ResolutionAnswer.AwaitingApproval waiting
                 ? store.resolutions.approve(waiting.id(), "bob")
                 : answer;
