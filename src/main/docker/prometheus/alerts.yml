@@ -114,6 +114,13 @@ groups:
           summary: "More was given back of a payment than was taken"
           runbook: docs/runbook.md#refundexcess
 
+      - alert: RefundOutsideUnconfirmed
+        expr: sum(increase(refund_outside_unconfirmed_total[1h])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "A refund made elsewhere was reported, and its provider does not confirm it"
+          runbook: docs/runbook.md#refundoutsideunconfirmed
+
       # Only new ones: where others refund through the same account, there are always some.
       - alert: RefundOrphans
         expr: max(refund_orphans_open) > max(refund_orphans_open offset 1h)

@@ -19,6 +19,7 @@ tests:
       - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '0x400 1x200'}
       - {series: 'refund_returned_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_excess_total{instance="a"}', values: '0x560 1x40'}
+      - {series: 'refund_outside_unconfirmed_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
@@ -27,7 +28,7 @@ tests:
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 18}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 19}]}
       - {expr: 'sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 4}]}
 
   # A worker died, some money came back yesterday, and an old hint was never confirmed.

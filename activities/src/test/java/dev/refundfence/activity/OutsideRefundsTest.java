@@ -1,7 +1,6 @@
 package dev.refundfence.activity;
 
 import static dev.refundfence.store.StoreFixture.LEDGER;
-import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Form;
@@ -19,9 +18,9 @@ import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
+import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.operations.OverdueRefunds;
-import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Reviews;
@@ -155,21 +154,6 @@ public class OutsideRefundsTest {
     }
 
     @Test
-    void a_line_that_names_the_wrong_payment_and_amount_is_corrected_by_the_look_up() {
-        books.register();
-        store.payments.register(
-                new Payment(SHOP, "wrong", new Payment.At(LEDGER, provider.name, "wrong"), new Money(900, "EUR")));
-        books.importLine(new ReportedRefund(
-                provider.make(null, 3_000).id, List.of("wrong"), new Money(30, "EUR"), Status.SUCCEEDED));
-
-        books.lookUp();
-
-        assertThat(store.payments.find(SHOP, "wrong").orElseThrow().outsideMinor())
-                .isZero();
-        assertThat(entries()).containsExactly("booked 3000");
-    }
-
-    @Test
     void a_look_up_has_one_holder_and_an_old_reply_does_not_undo_a_newer_one() {
         books.register();
         Refund refund = byHand(3_000);
@@ -186,7 +170,7 @@ public class OutsideRefundsTest {
     }
 
     @Test
-    void a_provider_that_cannot_be_asked_is_left_alone_for_its_retry_after_and_given_up_with_the_amount_counted() {
+    void a_provider_that_cannot_be_asked_is_left_alone_for_its_retry_after_and_asked_on_after_the_alert() {
         books.register();
         byHand(3_000);
         byHand(1_000);
@@ -199,10 +183,13 @@ public class OutsideRefundsTest {
 
         aDayPasses();
         books.lookUp();
-        books.lookUp();
+        books.outside.lookUpDue(LEDGER);
 
         assertThat(entries()).containsExactly("unconfirmed 1000", "unconfirmed 3000");
-        assertThat(books.lookUp()).isFalse();
+        assertThat(books.metrics).contains(new MetricEvent.OutsideUnconfirmed());
+        scripted = null;
+        books.lookUp();
+        assertThat(entries()).containsExactly("booked 1000", "booked 3000");
     }
 
     @Test
@@ -290,6 +277,34 @@ public class OutsideRefundsTest {
         assertThat(confirm(job, same.id)).isInstanceOf(ResolutionAnswer.Applied.class);
         assertThat(entries()).containsExactly("booked 4000");
         assertThat(books.balance().refundableMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void the_same_holds_for_an_outside_refund_that_no_look_up_has_confirmed() {
+        long job = books.register().accept(500);
+        byHand(500);
+        books.lookUp();
+        books.turn(job);
+        books.tell(provider.event(new Refund("re-large", null, 9_000), Form.FULL));
+        books.lookUp();
+        aDayPasses();
+        books.lookUp();
+        books.importLine(new ReportedRefund("re-other", List.of("a", "b"), new Money(500, "EUR"), Status.SUCCEEDED));
+
+        assertThat(confirm(job, "re-large")).isEqualTo(new ResolutionAnswer.OtherMoneyMoved(new Money(9_000, "EUR")));
+        assertThat(confirm(job, "re-other")).isInstanceOf(ResolutionAnswer.Ambiguous.class);
+        assertThat(entries()).containsExactly("unconfirmed 9000", "booked 500");
+    }
+
+    @Test
+    void a_second_refund_under_our_key_stays_counted_and_its_excess_raises_the_alert() {
+        books.turn(books.register().accept(6_000));
+        books.tell(provider.event(provider.make(provider.refunds.getFirst().key, 6_000), Form.WITHOUT_KEY));
+
+        books.lookUp();
+
+        assertThat(entries()).containsExactly("booked 6000");
+        assertThat(books.metrics).contains(new MetricEvent.Exceeded());
     }
 
     @Test

@@ -209,7 +209,7 @@ final class OutsideModel implements Model<OutsideWorld> {
 
     private static void giveUp(Refund refund) {
         refund.row = refund.row == Row.REPORTED ? Row.UNCONFIRMED : refund.row;
-        refund.due = false;
+        refund.due = refund.row == Row.UNCONFIRMED && refund.namesPayment;
         refund.failureReported = false;
         refund.told = Failure.UNTOLD;
     }
@@ -220,9 +220,10 @@ final class OutsideModel implements Model<OutsideWorld> {
             refund.namesPayment = true;
             refund.toldOfPayment = true;
             refund.due = false;
+            refund.failureReported |= r == OURS && isClosed(world) && !world.hasBooked(r);
             if (refund.row == Row.OURS
                     || world.hasBooked(r)
-                    || (r == OURS && rules.contains(Rule.KEY_OF_THE_LOOK_UP_DECIDES))) {
+                    || (r == OURS && !isClosed(world) && rules.contains(Rule.KEY_OF_THE_LOOK_UP_DECIDES))) {
                 refund.row = Row.OURS;
             } else if (refund.reply == Truth.FAILED) {
                 refund.row = Row.REVERSED;
@@ -233,6 +234,10 @@ final class OutsideModel implements Model<OutsideWorld> {
             }
         }
         endCall(refund);
+    }
+
+    private static boolean isClosed(OutsideWorld world) {
+        return world.stage == Stage.SUCCEEDED || world.stage == Stage.ENDED;
     }
 
     private boolean counts(OutsideWorld world, int r) {
@@ -349,7 +354,7 @@ final class OutsideModel implements Model<OutsideWorld> {
             return world.sent;
         }
         Refund theirs = world.refunds[THEIRS];
-        boolean mistaken = world.refunds[OURS].row == Row.BOOKED
+        boolean mistaken = (world.refunds[OURS].row == Row.BOOKED && (!isClosed(world) || world.hasBooked(OURS)))
                 || (!world.confirmed && (theirs.row == Row.OURS || world.hasBooked(THEIRS)));
         if (mistaken || (world.booked > 0 && counts(world, world.booked - 1))) {
             return Violation.BOOKED_WRONG;

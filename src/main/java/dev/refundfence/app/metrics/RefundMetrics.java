@@ -48,6 +48,7 @@ class RefundMetrics implements MetricListener {
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
         startAtZero("refund.excess");
+        startAtZero("refund.outside.unconfirmed");
         startAtZero("refund.key.expired");
         startAtZero("refund.sweep.started");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
@@ -78,6 +79,7 @@ class RefundMetrics implements MetricListener {
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
             case MetricEvent.Moved moved -> onMoved(moved);
             case MetricEvent.Exceeded exceeded -> count("refund.excess");
+            case MetricEvent.OutsideUnconfirmed unconfirmed -> count("refund.outside.unconfirmed");
             case MetricEvent.Swept swept -> count("refund.sweep.started");
         }
     }

@@ -49,6 +49,7 @@ class MetricNamesTest {
             new MetricEvent.Observed("event", true),
             new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
             new MetricEvent.Exceeded(),
+            new MetricEvent.OutsideUnconfirmed(),
             new MetricEvent.Swept());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -56,6 +56,9 @@ public sealed interface MetricEvent {
     /** A booking took a payment's refunds above its captured amount. */
     record Exceeded() implements MetricEvent {}
 
+    /** No look-up confirmed or refuted an outside refund in time. */
+    record OutsideUnconfirmed() implements MetricEvent {}
+
     /** The sweep started a run for a refund that had none. */
     record Swept() implements MetricEvent {}
 }

@@ -7,11 +7,13 @@ import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.ReportedRefundsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
@@ -107,8 +109,11 @@ public final class OutsideLookUps {
                 if (refund != null) {
                     reported.correct(row, refund);
                 }
-                if (ours != null) {
+                if (ours != null && willBook(ours, claim.providerRefundId())) {
                     row.setState(State.OURS.word());
+                } else if (ours != null) {
+                    // A failure that is reported with our key goes to our refund, not to this row.
+                    row.setFailureReported(true);
                 }
                 conclude(reported, row, outcome, limits);
             }
@@ -134,16 +139,27 @@ public final class OutsideLookUps {
         return refund;
     }
 
+    // Money that moved under our key stays counted here if our refund is closed or has another id.
+    private static boolean willBook(LockedRefund refund, String providerRefundId) {
+        String id = refund.row.getProviderRefundId();
+        return id == null ? !RefundState.of(refund.row.getState()).isClosed() : id.equals(providerRefundId);
+    }
+
     private static void conclude(
             ReportedRefunds reported, ReportedRefundsRecord row, ProviderOutcome outcome, TimeLimits limits) {
         Instant now = DatabaseClock.read(reported.sql());
         Duration asked = Duration.between(row.getFirstLookUpAt(), now);
         State before = ReportedRefunds.state(row);
         boolean again = before != State.OURS && decide(row, outcome, asked, limits);
-        boolean matters = reported.count(row) || ReportedRefunds.paymentIds(row).isEmpty();
+        boolean known = reported.count(row);
+        boolean unconfirmed = ReportedRefunds.state(row) == State.UNCONFIRMED;
+        boolean matters = known || (!unconfirmed && isPaymentInDoubt(row, outcome));
         row.setNextLookUpAt(again && matters ? now.plus(pause(asked, outcome, limits)) : null);
         row.update();
-        if (matters && before != State.UNCONFIRMED && ReportedRefunds.state(row) == State.UNCONFIRMED) {
+        if (unconfirmed
+                && before != State.UNCONFIRMED
+                && (known || ReportedRefunds.paymentIds(row).isEmpty())) {
+            Transactions.reportAfterCommit(reported.sql(), new MetricEvent.OutsideUnconfirmed());
             Transactions.afterCommit(
                     reported.sql(),
                     () -> LOG.error(
@@ -153,7 +169,26 @@ public final class OutsideLookUps {
         }
     }
 
-    /** Sets the row's state. Returns whether to ask again. */
+    private static boolean isPaymentInDoubt(ReportedRefundsRecord row, ProviderOutcome outcome) {
+        List<String> ids = ReportedRefunds.paymentIds(row);
+        boolean unanswered =
+                ReportedRefunds.state(row) == State.REPORTED && !(outcome instanceof ProviderOutcome.NotFound);
+        return ids.isEmpty() || (unanswered && ReportedRefunds.mayLackAnId(row.getSource(), ids));
+    }
+
+    /**
+     * Sets the row's state. Returns whether to ask again. The first line that applies decides:
+     *
+     * <pre>
+     * reply                                        state        ask again
+     * failed                                       reversed     no
+     * succeeded or pending                         booked       while pending, or after a reported failure
+     * any other, within the time limit             unchanged    yes
+     * not found, only a file told, not booked      reversed     no
+     * any other, reported or unconfirmed           unconfirmed  yes
+     * any other                                    unchanged    no
+     * </pre>
+     */
     private static boolean decide(
             ReportedRefundsRecord row, ProviderOutcome outcome, Duration asked, TimeLimits limits) {
         boolean inTime = asked.compareTo(limits.unknownFor()) < 0;
@@ -181,7 +216,7 @@ public final class OutsideLookUps {
         } else if (state == State.REPORTED) {
             row.setState(State.UNCONFIRMED.word());
         }
-        return false;
+        return ReportedRefunds.state(row) == State.UNCONFIRMED;
     }
 
     /** As long as it has been asked for, within the contract's polling intervals, and at least the provider's Retry-After. */

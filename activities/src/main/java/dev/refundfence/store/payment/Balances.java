@@ -115,9 +115,8 @@ public final class Balances {
                 foreign ? job.getAmountMinor() : null,
                 job.getProviderRefundId(),
                 job.getUpdatedAt());
-        // The first UPDATE serves the usual payment, which has no outside money. On any other, this refund may have
-        // been
-        // counted as an outside refund before its id was known.
+        // One UPDATE is enough for the usual payment, which has no outside money.
+        // On any other, this refund may have been counted as an outside refund before its id was known.
         if (!tryToShift(sql, job, reserved, counted, " AND outside_minor = 0")) {
             shift(sql, job, reserved, counted);
             OutsideMoney.adopt(sql, job);
@@ -163,10 +162,9 @@ public final class Balances {
         return new Money(booked.value2(), booked.value3());
     }
 
-    // The excess (reserved, refunded and outside money above captured) is recomputed on every change. If it stayed
-    // after a release,
-    // the payment would offer room that it does not have. It is assigned first, because MySQL evaluates assignments
-    // from left to right and it needs the old sums.
+    // The excess (reserved, refunded and outside money above captured) is recomputed on every change.
+    // If it stayed after a release, the payment would offer room that it does not have.
+    // It is assigned first, because MySQL evaluates assignments from left to right and it needs the old sums.
     private static void shift(DSLContext sql, RefundJobsRecord job, long released, long refunded) {
         if (!tryToShift(sql, job, released, refunded, "")) {
             throw new IllegalStateException("the reservation of refund " + key(job) + " is missing on payment "

@@ -70,7 +70,8 @@ public final class OutsideMoney {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
 
-        boolean counts() {
+        /** Whether it lowers the balance. */
+        public boolean counts() {
             return this != REVERSED && this != OURS;
         }
 

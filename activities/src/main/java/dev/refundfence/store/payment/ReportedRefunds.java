@@ -85,8 +85,12 @@ public record ReportedRefunds(DSLContext sql, String provider, String account) {
                 .forEach(line -> reported.add(line, SETTLEMENT, null));
     }
 
-    // The update changes nothing. It takes the exclusive lock at once, where INSERT IGNORE would take a shared one and
-    // deadlock.
+    /** Whether a file names the payment by one id only. It may be registered under another, which a look-up shows. */
+    public static boolean mayLackAnId(String source, List<String> providerPaymentIds) {
+        return source.equals(SETTLEMENT) && providerPaymentIds.size() == 1;
+    }
+
+    // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
     private void insertMissing(List<ReportedRefund> hints, String source, @Nullable Long observationId) {
         List<@Nullable Object> values = new ArrayList<>();
         for (ReportedRefund hint : hints.stream()
@@ -107,20 +111,25 @@ public record ReportedRefunds(DSLContext sql, String provider, String account) {
             values.add(amount == null ? null : amount.minor());
             values.add(amount == null ? null : amount.currency());
             values.add(observationId);
+            values.add(!failed && mayLackAnId(source, ids));
         }
+        String row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, IF(?, UTC_TIMESTAMP(6), NULL))";
         PlainSql.execute(
                 sql,
                 "INSERT INTO reported_refunds (provider, provider_account, provider_refund_id, state, failure_reported, source,"
-                        + " provider_payment_id, other_payment_id, amount_minor, currency, observation_id) VALUES "
-                        + String.join(", ", Collections.nCopies(hints.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"))
+                        + " provider_payment_id, other_payment_id, amount_minor, currency, observation_id, next_look_up_at) VALUES "
+                        + String.join(", ", Collections.nCopies(hints.size(), row))
                         + " ON DUPLICATE KEY UPDATE attempt = attempt",
                 values.toArray());
     }
 
-    private static void merge(ReportedRefundsRecord row, ReportedRefund hint, String source) {
+    private void merge(ReportedRefundsRecord row, ReportedRefund hint, String source) {
         boolean fromProvider = !source.equals(SETTLEMENT);
+        // A file corrects only another file, and only while that opens no balance.
         if (!hint.providerPaymentIds().isEmpty()
-                && (fromProvider || paymentIds(row).isEmpty())) {
+                && (fromProvider
+                        || paymentIds(row).isEmpty()
+                        || (row.getSource().equals(SETTLEMENT) && !hasEntry(row.getProviderRefundId())))) {
             setPaymentIds(row, hint.providerPaymentIds());
         }
         Money stored = amount(row);

@@ -22,7 +22,6 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.RefundHistory;
-import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.ReportedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
 import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
@@ -72,21 +71,17 @@ record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory histo
         return sends && facts.isKeyTooOld(contract, history.now()) ? new KeyTooOld() : null;
     }
 
-    // An outside refund stops counting when it is booked as this refund, so it must be of this payment and be booked in
-    // full.
+    // Booked as this refund, an outside refund stops counting. So its payment and its amount must be the same.
     private @Nullable ResolutionAnswer otherOutsideRefund(Proposal.@Nullable Moved moved) {
         if (moved == null) {
             return null;
         }
         var row = new ReportedRefunds(sql, job.getProvider(), job.getProviderAccount()).find(moved.providerRefundId());
-        OutsideMoney.State state = row == null ? null : ReportedRefunds.state(row);
-        if (row == null || (state != OutsideMoney.State.REPORTED && state != OutsideMoney.State.BOOKED)) {
+        if (row == null || !ReportedRefunds.state(row).counts()) {
             return null;
         }
         List<String> payments = ReportedRefunds.paymentIds(row);
-        if (state == OutsideMoney.State.BOOKED
-                && !payments.isEmpty()
-                && !payments.contains(history.providerPaymentId())) {
+        if (!payments.isEmpty() && !payments.contains(history.providerPaymentId())) {
             return new ResolutionAnswer.Ambiguous(moved.providerRefundId());
         }
         Money reported = ReportedRefunds.amount(row);

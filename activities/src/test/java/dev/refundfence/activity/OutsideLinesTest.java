@@ -1,0 +1,98 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payment;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Settlement lines that name the payment of an outside refund wrongly or in part. */
+@Tag("service")
+public class OutsideLinesTest {
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static StoreFixture store;
+
+    private boolean silent;
+
+    private final DashboardProvider provider = new DashboardProvider("lines-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderResult find(String id) {
+            return silent ? silence() : super.find(id);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider);
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void a_line_that_names_the_wrong_payment_and_amount_is_corrected_by_the_look_up() {
+        books.register();
+        store.payments.register(
+                new Payment(SHOP, "wrong", new Payment.At(LEDGER, provider.name, "wrong"), new Money(900, "EUR")));
+        books.importLine(new ReportedRefund(
+                provider.make(null, 3_000).id, List.of("wrong"), new Money(30, "EUR"), Status.SUCCEEDED));
+
+        books.lookUp();
+
+        assertThat(store.payments.find(SHOP, "wrong").orElseThrow().outsideMinor())
+                .isZero();
+        assertThat(entries()).containsExactly("booked 3000");
+    }
+
+    @Test
+    void a_later_file_corrects_an_unknown_payment_but_takes_nothing_off_a_known_one() {
+        String id = provider.make(null, 3_000).id;
+        books.register().importLine(line(id, "unknown", "charge-unknown"));
+        store.payments.register(
+                new Payment(SHOP, "second", new Payment.At(LEDGER, provider.name, "second"), new Money(9_000, "EUR")));
+
+        books.importLine(line(id, provider.name));
+        assertThat(entries()).containsExactly("reported 3000");
+        books.importLine(line(id, "second"));
+
+        assertThat(store.payments.find(SHOP, "second").orElseThrow().outsideMinor())
+                .isZero();
+        books.lookUp();
+        assertThat(entries()).containsExactly("booked 3000");
+    }
+
+    @Test
+    void a_line_that_names_only_the_charge_is_looked_up_until_the_provider_answers() {
+        books.register().importLine(line(provider.make(null, 3_000).id, "charge-" + provider.name));
+        silent = true;
+        books.lookUp();
+        silent = false;
+
+        books.lookUp();
+
+        assertThat(entries()).containsExactly("booked 3000");
+    }
+
+    private static ReportedRefund line(String id, String... paymentIds) {
+        return new ReportedRefund(id, List.of(paymentIds), new Money(3_000, "EUR"), Status.SUCCEEDED);
+    }
+
+    private List<String> entries() {
+        return books.entries().stream()
+                .map(stored -> stored.entry().state().word() + " " + stored.countedMinor())
+                .toList();
+    }
+}
