@@ -43,6 +43,10 @@
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
     <!-- Authenticates operators. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-security</artifactId></dependency>
+    <!-- Renders the desk's pages. -->
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-thymeleaf</artifactId></dependency>
+    <!-- Tells an open page of the desk that it is out of date. Its version is also in DeskConfiguration. -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version><scope>runtime</scope></dependency>
     <!-- Temporal's workers and client, with the standard Spring configuration. -->
     <dependency>
       <groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId>
@@ -135,4 +139,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Not in the quick build, which would download Playwright's large driver for nothing. -->
+      <id>browser</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <!-- Drives Chromium in the desk's tests. -->
+        <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version><scope>test</scope></dependency>
+        <!-- Checks the desk's pages for accessibility. Only its script is used. -->
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

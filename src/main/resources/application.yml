@@ -33,8 +33,12 @@ spring:
     default-property-inclusion: non_null
   mvc.formcontent.filter.enabled: false
   servlet.multipart.enabled: false
-  # No static files: a path that no controller serves is a 404.
+  # No static files but the desk's: a path that no controller serves is a 404.
   web.resources.add-mappings: false
+  thymeleaf:
+    prefix: classpath:/desk/templates/
+    # A failure while rendering gives an error page instead of half a page.
+    servlet.produce-partial-output-while-processing: false
 
 server:
   port: 8080

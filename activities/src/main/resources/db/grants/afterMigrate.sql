@@ -22,6 +22,8 @@ GRANT SELECT, INSERT ON `${schema}`.provider_switch_changes TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON `${schema}`.desk_sessions TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.handled_returns TO ${accounts};
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dispute_reports TO ${accounts};

@@ -29,6 +29,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowUnsignedOrders whether orders through Temporal need no signature; only for a namespace that all its users
  *     can be trusted with
  * @param providers the providers by name
+ * @param desk the pages under {@code /desk}
  * @param operators the accounts of the operator API; if empty, no login is possible
  * @param review the rules for reviews
  * @param approval which of callers' refunds an operator must approve before they are sent
@@ -44,6 +45,7 @@ public record RefundsProperties(
         @DefaultValue("300s") Duration signatureWindow,
         @DefaultValue("false") boolean allowUnsignedOrders,
         @DefaultValue Map<String, Provider> providers,
+        @DefaultValue Desk desk,
         @DefaultValue List<Operator> operators,
         @DefaultValue Review review,
         @DefaultValue Approval approval,
@@ -206,6 +208,19 @@ public record RefundsProperties(
             return "Provider[type=" + type + ", account=" + account + ", client=" + client + "]";
         }
     }
+
+    /**
+     * The desk's pages.
+     *
+     * @param idleTimeout how long a session lasts without use
+     * @param temporalUi the address of Temporal's UI, for links to workflows; empty for no links
+     * @param dashboards the address of a payment in a provider's dashboard, by provider; {@code {payment}} stands for
+     *     the provider's id of the payment
+     */
+    public record Desk(
+            @DefaultValue("60m") Duration idleTimeout,
+            @DefaultValue("") String temporalUi,
+            @DefaultValue Map<String, String> dashboards) {}
 
     /**
      * One operator account.

@@ -31,6 +31,10 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
         this.writes = Databases.forWriteRequests(login, timeout);
     }
 
+    DataSource writes() {
+        return writes;
+    }
+
     DataSource reads() {
         return reads;
     }

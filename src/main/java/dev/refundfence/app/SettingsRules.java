@@ -59,6 +59,7 @@ final class SettingsRules {
                 .forEach((name, provider) ->
                         ProviderChecks.check(faults, "refunds.providers." + name, provider, settings.lease()));
         checkOperators(faults, settings.operators());
+        checkDesk(faults, settings.desk());
         require(
                 faults,
                 settings.signatureWindow().isPositive(),
@@ -114,6 +115,19 @@ final class SettingsRules {
                         Money.isCurrency(currency) && minor >= 0 && minor <= Money.MAX_MINOR,
                         "refunds.clients." + scope + ".limits." + currency + " must be an ISO 4217 code and 0 to "
                                 + Money.MAX_MINOR + " minor units"));
+    }
+
+    private static void checkDesk(List<String> faults, RefundsProperties.Desk desk) {
+        require(faults, desk.idleTimeout().toMinutes() >= 5, "refunds.desk.idle-timeout must be at least 5m");
+        require(
+                faults,
+                desk.temporalUi().matches("|https?://\\S+"),
+                "refunds.desk.temporal-ui must be like https://host");
+        desk.dashboards()
+                .forEach((provider, address) -> require(
+                        faults,
+                        address.matches("https?://\\S+"),
+                        "refunds.desk.dashboards." + provider + " must be like https://host/payments/{payment}"));
     }
 
     // A misspelt currency would leave the real one without a limit.

@@ -15,6 +15,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
@@ -158,6 +159,12 @@ class StoreConfiguration {
     @Bean
     ProviderControls providerControls(Transactions transactions) {
         return new ProviderControls(transactions);
+    }
+
+    /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */
+    @Bean
+    DeskSessions deskSessions(RequestPools pools) {
+        return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
     }
 
     @Bean

@@ -218,6 +218,7 @@ public final class Stack implements AutoCloseable {
     /** The addresses to show to the user, by name, in printing order. */
     public Map<String, String> addresses() {
         Map<String, String> addresses = new LinkedHashMap<>();
+        addresses.put("desk", applicationUrl() + "/desk");
         addresses.put("application", applicationUrl());
         addresses.put("health", applicationManagementUrl() + "/actuator/health");
         addresses.put("ledger", ledgerUrl());

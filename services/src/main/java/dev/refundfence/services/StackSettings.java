@@ -52,6 +52,7 @@ record StackSettings(
         StackOperators operators = StackOperators.fresh();
         Map<String, String> environment = new HashMap<>(applicationVariables(plan, refunds, peers));
         environment.putAll(operators.variables());
+        temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         environment.putAll(LOOPBACK);
         environment.putAll(plan.settings());
         return new StackSettings(

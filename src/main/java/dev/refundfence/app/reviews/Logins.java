@@ -30,7 +30,7 @@ import org.springframework.security.core.AuthenticationException;
  * a time on their own thread, and failed logins are limited by address and by name. The limits are per instance.
  * Thread-safe.
  */
-final class Logins implements AutoCloseable {
+public final class Logins implements AutoCloseable {
 
     /** Failed logins per minute. */
     static final int PER_ADDRESS = 20;
@@ -74,7 +74,7 @@ final class Logins implements AutoCloseable {
             .build();
 
     /** A limit is reached; the password may be right. */
-    static final class TooManyException extends AuthenticationException {
+    public static final class TooManyException extends AuthenticationException {
         private static final long serialVersionUID = 1L;
 
         TooManyException() {
@@ -98,7 +98,7 @@ final class Logins implements AutoCloseable {
      * @throws BadCredentialsException for an unknown name and a wrong password alike
      * @throws TooManyException if a limit is reached
      */
-    Operator check(String typedName, String password, String address) {
+    public Operator check(String typedName, String password, String address) {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
         String given = digest(PLAIN + password);

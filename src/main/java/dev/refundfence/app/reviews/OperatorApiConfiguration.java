@@ -5,8 +5,6 @@ import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.reviews.ReviewService.FourEyes;
 import dev.refundfence.http.Problem;
-import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
@@ -15,12 +13,8 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -113,18 +107,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .hasAnyAuthority("viewer", "reviewer", "approver")
                         .anyRequest()
                         .denyAll())
-                .httpBasic(basic -> basic.authenticationDetailsSource(OperatorApiConfiguration::address)
+                .httpBasic(basic -> basic.authenticationDetailsSource(RequestRules::sender)
                         .authenticationEntryPoint((request, response, refused) -> refuseLogin(response, refused)))
                 .exceptionHandling(refusals -> refusals.accessDeniedHandler((request, response, refused) -> write(
                         response,
                         OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
                                 + List.of("viewer", "reviewer", "approver")))))
                 .build();
-    }
-
-    private static String address(HttpServletRequest request) {
-        InetAddress address = RequestRules.address(request);
-        return address == null ? "unknown" : address.getHostAddress();
     }
 
     private static void refuseLogin(HttpServletResponse response, AuthenticationException refused) throws IOException {
@@ -156,60 +145,5 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.getWriter().write(OperatorJson.write(problem));
-    }
-
-    /**
-     * Rules for every operator request. A logged-in browser also sends the password with requests from other sites
-     * (CSRF), so the password alone does not prove the operator's intent. Each rule returns null if it is satisfied.
-     */
-    private static final class RequestRules {
-
-        // "none": the user typed the address. "same-site" includes other ports and subdomains.
-        private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
-
-        private RequestRules() {}
-
-        static @Nullable Problem encrypted(HttpServletRequest request) {
-            InetAddress from = address(request);
-            // Tomcat removes the header of a trusted proxy. If one is left, the sender is not local.
-            boolean isForwarded =
-                    request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
-            return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
-                    ? null
-                    : OperatorProblem.HTTPS_REQUIRED.with("passwords are taken only over https or from this machine;"
-                            + " behind a TLS proxy set server.forward-headers-strategy=native (docs/security.md)");
-        }
-
-        static @Nullable Problem sameOrigin(HttpServletRequest request) {
-            String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
-            boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
-                    && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
-                            .allMatch(own::equalsIgnoreCase);
-            return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.with("requests from pages of other sites are refused");
-        }
-
-        /**
-         * Covers browsers that send no origin: forms cannot send these media types, and cross-site scripts need a
-         * preflight.
-         */
-        static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
-            boolean isFile = request.getRequestURI().matches("/operator/v1/settlements/[^/]+")
-                    && SettlementController.isCsv(request);
-            return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
-                    ? null
-                    : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with(
-                            "send Content-Type: application/json, or text/csv for a settlement file");
-        }
-
-        /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
-        static @Nullable InetAddress address(HttpServletRequest request) {
-            String text = request.getRemoteAddr();
-            try {
-                // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
-                return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
-            } catch (UnknownHostException noLiteral) {
-                return null;
-            }
-        }
     }
 }

@@ -7,6 +7,7 @@ import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.services.StackPlan;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,6 +36,9 @@ final class SharedStack {
     /** A caller's secret is this prefix followed by its scope. */
     static final String SECRET = "a-secret-of-32-letters-or-more-for-";
 
+    /** An operator who may only read. */
+    static final Operator VIEWER = new Operator("viewer", SECRET + "viewer");
+
     static final Stack STACK;
 
     static {
@@ -60,8 +64,12 @@ final class SharedStack {
                                         "by-hand",
                                         "disputes",
                                         "approvals",
+                                        "desk-shop",
                                         "thief"))
                         .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
+                        .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
+                        .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
+                        .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")

@@ -1,0 +1,76 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.store.operations.DeskSessions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.io.Resource;
+import org.springframework.http.CacheControl;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/** Wires the desk's pages. Nothing here runs for a request outside {@code /desk}. */
+@Configuration(proxyBeanMethods = false)
+class DeskConfiguration implements WebMvcConfigurer {
+
+    private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
+
+    @Bean
+    Sessions sessions(DeskSessions store, RefundsProperties properties) {
+        return new Sessions(store, properties.operators(), properties.desk().idleTimeout());
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(new Notices()).addPathPatterns("/desk/**");
+    }
+
+    // By content, because a reproducible build gives the files of every release the same date.
+    @Override
+    public void addResourceHandlers(ResourceHandlerRegistry registry) {
+        registry.addResourceHandler("/desk/static/*")
+                .addResourceLocations("classpath:/desk/static/", HTMX)
+                .setCacheControl(CacheControl.noCache())
+                .setUseLastModified(false)
+                .setEtagGenerator(DeskConfiguration::hash);
+    }
+
+    private static String hash(Resource file) {
+        try {
+            return Sha256.hex(file.getContentAsString(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(new HandlerMethodArgumentResolver() {
+            @Override
+            public boolean supportsParameter(MethodParameter parameter) {
+                return parameter.getParameterType() == Reader.class;
+            }
+
+            @Override
+            public @Nullable Object resolveArgument(
+                    MethodParameter parameter,
+                    @Nullable ModelAndViewContainer page,
+                    NativeWebRequest request,
+                    @Nullable WebDataBinderFactory binders) {
+                return request.getAttribute(Reader.ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST);
+            }
+        });
+    }
+}

@@ -1,0 +1,44 @@
+package dev.refundfence.app.desk;
+
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseCookie;
+import org.springframework.web.util.WebUtils;
+
+/** The desk's cookies. Browsers send them only to {@code /desk}, and not with another site's forms. */
+enum DeskCookie {
+    SESSION("desk-session"),
+    NOTICE("desk-notice"),
+    /** Also set by desk.js, from the browser's own zone. */
+    ZONE("desk-zone");
+
+    private final String cookie;
+
+    DeskCookie(String cookie) {
+        this.cookie = cookie;
+    }
+
+    /** Empty if the browser sent none. */
+    String read(HttpServletRequest request) {
+        Cookie sent = WebUtils.getCookie(request, cookie);
+        return sent == null ? "" : sent.getValue();
+    }
+
+    /** An empty value deletes the cookie. Only the zone is kept when the browser closes. */
+    void write(HttpServletRequest request, HttpServletResponse response, String value) {
+        long kept = this == ZONE ? Duration.ofDays(365).toSeconds() : -1;
+        response.addHeader(
+                HttpHeaders.SET_COOKIE,
+                ResponseCookie.from(cookie, value)
+                        .path("/desk")
+                        .httpOnly(this != ZONE)
+                        .secure(request.isSecure())
+                        .sameSite("Lax")
+                        .maxAge(value.isEmpty() ? 0 : kept)
+                        .build()
+                        .toString());
+    }
+}

@@ -1,0 +1,171 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
+import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
+import org.springframework.security.web.csrf.CsrfException;
+import org.springframework.security.web.csrf.CsrfFilter;
+import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
+
+/** Who may do what under {@code /desk}, and the headers that confine its pages. The roles are those of the operator API. */
+@Configuration(proxyBeanMethods = false)
+class DeskSecurity {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeskSecurity.class);
+
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+            + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+    // htmx stops polling at this status.
+    private static final int STOP_POLLING = 286;
+
+    private final Sessions sessions;
+    private final ErrorPages errors;
+    private final boolean allowPlainHttp;
+
+    DeskSecurity(Sessions sessions, ErrorPages errors, RefundsProperties properties) {
+        this.sessions = sessions;
+        this.errors = errors;
+        this.allowPlainHttp = properties.review().allowPlainHttp();
+    }
+
+    /** A form that is not listed here is refused. */
+    private static void roles(
+            AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
+        paths.requestMatchers("/desk/login", "/desk/logout", "/desk/static/*").permitAll();
+        paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
+        paths.requestMatchers(HttpMethod.POST, "/desk/zone").authenticated();
+        paths.requestMatchers(HttpMethod.POST, "/desk/decide", "/desk/many/decide")
+                .hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")
+                .hasAuthority("approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume").hasAuthority("approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
+                .hasAnyAuthority("reviewer", "approver");
+
+        paths.anyRequest().denyAll();
+    }
+
+    @Bean
+    SecurityFilterChain deskFilters(HttpSecurity http) {
+        CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
+        tokens.setCookieName("desk-csrf");
+        tokens.setCookieCustomizer(cookie -> cookie.path("/desk").sameSite("Lax"));
+        return http.securityMatcher("/desk/**")
+                .sessionManagement(AbstractHttpConfigurer::disable)
+                .requestCache(AbstractHttpConfigurer::disable)
+                .logout(AbstractHttpConfigurer::disable)
+                .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(POLICY))
+                        .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
+                .csrf(csrf -> csrf.csrfTokenRepository(tokens))
+                .addFilterBefore(
+                        (request, response, chain) -> {
+                            if (admit((HttpServletRequest) request, (HttpServletResponse) response)) {
+                                chain.doFilter(request, response);
+                            }
+                        },
+                        CsrfFilter.class)
+                .authorizeHttpRequests(DeskSecurity::roles)
+                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
+                                (request, response, refused) -> askForLogin(request, response))
+                        .accessDeniedHandler(this::deny))
+                .build();
+    }
+
+    /** Whether an open page asks by itself, not the operator. */
+    static boolean isPolling(HttpServletRequest request) {
+        return request.getHeader("HX-Request") != null;
+    }
+
+    /** Identifies the reader. Returns false if the request is refused and answered. */
+    private boolean admit(HttpServletRequest request, HttpServletResponse response) throws ServletException {
+        request.setAttribute(Reader.ATTRIBUTE, new Reader("", List.of(), zone(request), Instant.now()));
+        if (request.getRequestURI().startsWith("/desk/static/")) {
+            return true;
+        }
+        if (!allowPlainHttp && RequestRules.encrypted(request) != null) {
+            errors.write(request, response, ErrorPages.NOT_ENCRYPTED);
+            return false;
+        }
+        // Links from other sites, such as a ticket, must work. A site on another port could set the CSRF cookie.
+        if (!request.getMethod().equals("GET") && RequestRules.sameOrigin(request) != null) {
+            errors.write(request, response, ErrorPages.OTHER_SITE);
+            return false;
+        }
+        try {
+            Operator operator = sessions.check(DeskCookie.SESSION.read(request), !isPolling(request));
+            if (operator != null) {
+                request.setAttribute(
+                        Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
+                SecurityContextHolder.setContext(
+                        new SecurityContextImpl(UsernamePasswordAuthenticationToken.authenticated(
+                                operator.name(), null, AuthorityUtils.createAuthorityList(operator.roles()))));
+            }
+            return true;
+        } catch (DatabaseFailedException | CommitUnknownException failure) {
+            LOG.warn("A session could not be checked: {}", failure.getMessage());
+            errors.write(request, response, ErrorPages.NO_DATABASE);
+            return false;
+        }
+    }
+
+    private static ZoneId zone(HttpServletRequest request) {
+        try {
+            return ZoneId.of(DeskCookie.ZONE.read(request));
+        } catch (DateTimeException noneOrUnknown) {
+            return ZoneId.of("UTC");
+        }
+    }
+
+    private static void askForLogin(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (isPolling(request)) {
+            response.setStatus(STOP_POLLING);
+            response.setContentType(MediaType.TEXT_HTML_VALUE);
+            response.getWriter().write("<p>Your session has ended. <a href=\"\">Log in again</a></p>");
+            return;
+        }
+        boolean isForm = !request.getMethod().equals("GET");
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        String next = isForm
+                ? String.valueOf(request.getHeader(HttpHeaders.REFERER)).replaceFirst("^https?://[^/]*", "")
+                : request.getRequestURI() + query;
+        String why = DeskCookie.SESSION.read(request).isEmpty() ? "" : "ended";
+        response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+        response.setHeader(
+                HttpHeaders.LOCATION,
+                "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
+                        + Reader.encode(LoginController.ownPage(next)));
+    }
+
+    private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
+            throws ServletException {
+        errors.write(request, response, refused instanceof CsrfException ? ErrorPages.OLD_FORM : ErrorPages.NO_ROLE);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.app.reviews.Logins;
+import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Logging in and out, and the reader's time zone. */
+@Controller
+class LoginController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoginController.class);
+
+    private static final Map<String, Notice> WHY = Map.of(
+            "ended", new Notice(true, "Your session has ended. Log in to go on."),
+            "unsaved", Notice.refusal("Your session had ended, so nothing was saved. Log in and send the form again."),
+            "out", new Notice(true, "You are logged out."));
+
+    private final Logins logins;
+    private final Sessions sessions;
+
+    LoginController(Logins logins, Sessions sessions) {
+        this.logins = logins;
+        this.sessions = sessions;
+    }
+
+    /** Returns the address if it is a page of the desk, else the first page, so that no link can redirect elsewhere. */
+    static String ownPage(String address) {
+        return address.matches("/desk(/[a-z-]+){0,3}(\\?[\\w%&=.:@+*,/~-]{0,2000})?")
+                        && !address.startsWith("/desk/log")
+                ? address
+                : "/desk";
+    }
+
+    @GetMapping("/desk/login")
+    String form(
+            @RequestParam(defaultValue = "") String next, @RequestParam(defaultValue = "") String why, Model model) {
+        model.addAttribute("next", ownPage(next)).addAttribute(Notice.ATTRIBUTE, WHY.get(why));
+        return "login";
+    }
+
+    @PostMapping("/desk/login")
+    ModelAndView logIn(
+            @RequestParam String name,
+            @RequestParam String password,
+            @RequestParam(defaultValue = "") String next,
+            HttpServletRequest request,
+            HttpServletResponse response) {
+        try {
+            Operator operator = logins.check(name.strip(), password, RequestRules.sender(request));
+            sessions.end(DeskCookie.SESSION.read(request));
+            DeskCookie.SESSION.write(request, response, sessions.start(operator));
+            LOG.info("{} logged in at the desk", operator.name());
+            return new ModelAndView("redirect:" + ownPage(next));
+        } catch (BadCredentialsException wrong) {
+            return again(name, next, HttpStatus.FORBIDDEN, "The name or the password is wrong.");
+        } catch (Logins.TooManyException tooMany) {
+            return again(
+                    name,
+                    next,
+                    HttpStatus.TOO_MANY_REQUESTS,
+                    "Too many logins have failed. Wait a minute and try again.");
+        }
+    }
+
+    private static ModelAndView again(String name, String next, HttpStatus status, String why) {
+        return new ModelAndView(
+                "login", Map.of("name", name, "next", ownPage(next), Notice.ATTRIBUTE, Notice.refusal(why)), status);
+    }
+
+    @PostMapping("/desk/logout")
+    String logOut(HttpServletRequest request, HttpServletResponse response) {
+        sessions.end(DeskCookie.SESSION.read(request));
+        DeskCookie.SESSION.write(request, response, "");
+        return "redirect:/desk/login?why=out";
+    }
+
+    @GetMapping("/desk/zone")
+    String zones(Reader reader, Model model) {
+        Set<String> zones = new TreeSet<>(List.of("UTC", reader.zone().getId()));
+        ZoneId.getAvailableZoneIds().stream()
+                .filter(zone -> zone.matches("(?!Etc|SystemV).*/.*"))
+                .forEach(zones::add);
+        model.addAttribute("zones", zones);
+        return "zone";
+    }
+
+    @PostMapping("/desk/zone")
+    String chooseZone(
+            @RequestParam String zone,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            RedirectAttributes redirect) {
+        if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "choose a time zone from the list");
+        }
+        DeskCookie.ZONE.write(request, response, zone);
+        Notice.done(redirect, "Times are now shown in " + zone + ".");
+        return "redirect:/desk";
+    }
+
+    @GetMapping("/desk/")
+    String withSlash() {
+        return "redirect:/desk";
+    }
+
+    // Controllers are asked before static files, so these are left out.
+    @GetMapping("/desk/{first:(?!static$).+}/**")
+    String unknown() {
+        throw new ProblemException(RequestProblem.NOT_FOUND, "the desk has no page at this address");
+    }
+}

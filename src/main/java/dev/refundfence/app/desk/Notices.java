@@ -1,0 +1,49 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.refund.Sha256;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.support.RequestContextUtils;
+
+/** Carries a {@link Notice} across a redirect in a cookie. Spring's own way needs a session in one instance's memory. */
+final class Notices implements HandlerInterceptor {
+
+    // In characters. A cookie holds 4,096 bytes, and a character takes up to four after encoding.
+    private static final int LONGEST = 900;
+
+    @Override
+    public void postHandle(
+            HttpServletRequest request, HttpServletResponse response, Object target, @Nullable ModelAndView page) {
+        Map<String, Object> flash = RequestContextUtils.getOutputFlashMap(request);
+        if (flash != null && flash.remove(Notice.ATTRIBUTE) instanceof Notice(boolean good, String text)) {
+            String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+            String value =
+                    Base64.getUrlEncoder().encodeToString(((good ? "+" : "-") + cut).getBytes(StandardCharsets.UTF_8));
+            DeskCookie.NOTICE.write(request, response, value + "." + seal(request, value));
+        } else if (page != null
+                && !String.valueOf(page.getViewName()).startsWith("redirect:")
+                && !DeskSecurity.isPolling(request)) {
+            show(request, response, page);
+        }
+    }
+
+    private static void show(HttpServletRequest request, HttpServletResponse response, ModelAndView page) {
+        String[] parts = DeskCookie.NOTICE.read(request).split("\\.", -1);
+        if (parts.length == 2 && parts[1].equals(seal(request, parts[0]))) {
+            String text = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
+            page.getModel().putIfAbsent(Notice.ATTRIBUTE, new Notice(text.startsWith("+"), text.substring(1)));
+            DeskCookie.NOTICE.write(request, response, "");
+        }
+    }
+
+    // A site on another port or subdomain can set cookies, but does not know the session's.
+    private static String seal(HttpServletRequest request, String value) {
+        return Sha256.hex(value + " " + DeskCookie.SESSION.read(request));
+    }
+}

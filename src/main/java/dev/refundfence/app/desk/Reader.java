@@ -1,0 +1,99 @@
+package dev.refundfence.app.desk;
+
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The operator who reads a page, and the formats for them. Templates call the public methods.
+ *
+ * @param name as configured; empty before the login
+ * @param roles as configured now, not at the login
+ * @param now when the request arrived
+ */
+record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
+
+    /** The request's attribute, which templates see as a variable. */
+    static final String ATTRIBUTE = "reader";
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm", Locale.ENGLISH);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
+    private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ENGLISH)
+            .withZone(ZoneOffset.UTC);
+
+    public boolean isLoggedIn() {
+        return !name.isEmpty();
+    }
+
+    public boolean has(String role) {
+        return roles.contains(role);
+    }
+
+    /** {@code €15.00}, {@code JP¥1,500}, {@code KWD 1.500}. British symbols, because no two currencies share one. */
+    public String money(long minor, String currency) {
+        Currency unit = Currency.getInstance(currency);
+        int decimals = Math.max(0, unit.getDefaultFractionDigits());
+        String symbol = unit.getSymbol(Locale.UK);
+        return (minor < 0 ? "-" : "")
+                + symbol
+                + (symbol.matches(".*\\p{L}") ? "\u00a0" : "")
+                + String.format(
+                        Locale.UK,
+                        "%,." + decimals + "f",
+                        BigDecimal.valueOf(minor, decimals).abs());
+    }
+
+    public String count(long number) {
+        return String.format(Locale.UK, "%,d", number);
+    }
+
+    public String time(Instant time) {
+        return TIME.format(time.atZone(zone));
+    }
+
+    public String day(Instant time) {
+        return DAY.format(time.atZone(zone));
+    }
+
+    public String clock(Instant time) {
+        return CLOCK.format(time.atZone(zone));
+    }
+
+    public String utc(Instant time) {
+        return UTC.format(time);
+    }
+
+    /** {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
+    public String age(Duration time) {
+        if (time.toMinutes() < 1) {
+            return Math.max(0, time.toSeconds()) + " s";
+        }
+        if (time.toHours() < 2) {
+            return time.toMinutes() + " min";
+        }
+        return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " days";
+    }
+
+    public String since(Instant time) {
+        return age(Duration.between(time, now));
+    }
+
+    /** The address of a refund's page. */
+    public String link(String scope, String key) {
+        return "/desk/refund?scope=" + encode(scope) + "&key=" + encode(key);
+    }
+
+    static String encode(String parameter) {
+        return URLEncoder.encode(parameter, StandardCharsets.UTF_8);
+    }
+}

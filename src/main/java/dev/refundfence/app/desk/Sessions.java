@@ -1,0 +1,91 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.operations.DeskSessions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts, checks and ends sessions. The cookie is {@code name:random}. A session holds no roles: they are read from the
+ * configuration for each request. It ends when the operator is removed or gets another password. Thread-safe.
+ */
+final class Sessions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+
+    // Use is recorded at most this often, so that most pages need no write.
+    private static final Duration TOUCH_EVERY = Duration.ofMinutes(1);
+
+    private final DeskSessions store;
+    private final List<Operator> operators;
+    private final Duration idleTimeout;
+    private final SecureRandom random = new SecureRandom();
+
+    Sessions(DeskSessions store, List<Operator> operators, Duration idleTimeout) {
+        this.store = store;
+        this.operators = operators;
+        this.idleTimeout = idleTimeout;
+    }
+
+    /** Returns the new cookie's value. */
+    String start(Operator operator) {
+        byte[] token = new byte[32];
+        random.nextBytes(token);
+        String cookie = operator.name() + ":" + HexFormat.of().formatHex(token);
+        store.start(id(cookie, operator), operator.name());
+        return cookie;
+    }
+
+    /** The session's operator; null if there is no session or it has ended. {@code isUse}: false for a page's own polling. */
+    @Nullable
+    Operator check(String cookie, boolean isUse) {
+        Operator operator = named(cookie);
+        if (operator == null) {
+            return null;
+        }
+        String id = id(cookie, operator);
+        Duration idle = store.idleTime(id);
+        if (idle == null || idle.compareTo(idleTimeout) > 0) {
+            return null;
+        }
+        if (isUse && idle.compareTo(TOUCH_EVERY) > 0) {
+            touch(id);
+        }
+        return operator;
+    }
+
+    void end(String cookie) {
+        Operator operator = named(cookie);
+        if (operator != null) {
+            store.end(id(cookie, operator));
+        }
+    }
+
+    // Pages must stay readable while writes fail. The session then only ends sooner.
+    private void touch(String id) {
+        try {
+            store.touch(id);
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("the use of a session was not recorded: {}", e.getMessage());
+        }
+    }
+
+    private @Nullable Operator named(String cookie) {
+        return operators.stream()
+                .filter(operator -> cookie.startsWith(operator.name() + ":"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String id(String cookie, Operator operator) {
+        return Sha256.hex(cookie + " " + operator.password());
+    }
+}

@@ -1,0 +1,5 @@
+/** The desk's pages, for operators with a browser. */
+@NullMarked
+package dev.refundfence.app.desk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.RequestReader;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * Rules for every operator request. A logged-in browser also sends the password with requests from other sites
+ * (CSRF), so the password alone does not prove the operator's intent. Each rule returns null if it is satisfied.
+ */
+public final class RequestRules {
+
+    // "none": the user typed the address. "same-site" includes other ports and subdomains.
+    private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
+
+    private RequestRules() {}
+
+    /** Passwords need TLS, unless they come from this machine. */
+    public static @Nullable Problem encrypted(HttpServletRequest request) {
+        InetAddress from = address(request);
+        // Tomcat removes the header of a trusted proxy. If one is left, the sender is not local.
+        boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
+        return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
+                ? null
+                : OperatorProblem.HTTPS_REQUIRED.with("passwords are taken only over https or from this machine;"
+                        + " behind a TLS proxy set server.forward-headers-strategy=native (docs/security.md)");
+    }
+
+    /** The request must not come from a page of another origin. */
+    public static @Nullable Problem sameOrigin(HttpServletRequest request) {
+        String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
+        boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+                && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
+                        .allMatch(own::equalsIgnoreCase);
+        return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.with("requests from pages of other sites are refused");
+    }
+
+    /**
+     * Covers browsers that send no origin: forms cannot send these media types, and cross-site scripts need a
+     * preflight.
+     */
+    static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
+        boolean isFile = request.getRequestURI().matches("/operator/v1/settlements/[^/]+")
+                && SettlementController.isCsv(request);
+        return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
+                ? null
+                : RequestProblem.MEDIA_TYPE_UNSUPPORTED.with(
+                        "send Content-Type: application/json, or text/csv for a settlement file");
+    }
+
+    /** The sender's IP address, by which failed logins are limited. */
+    public static String sender(HttpServletRequest request) {
+        InetAddress address = address(request);
+        return address == null ? "unknown" : address.getHostAddress();
+    }
+
+    /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
+    private static @Nullable InetAddress address(HttpServletRequest request) {
+        String text = request.getRemoteAddr();
+        try {
+            // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
+            return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
+        } catch (UnknownHostException noLiteral) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,18 @@
+// Conveniences only: every page works without this file.
+
+// The login page loads this first, so every later page has the browser's zone.
+if (!document.cookie.includes('desk-zone=')) {
+  document.cookie = `desk-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; path=/desk; samesite=lax`;
+}
+
+if (navigator.clipboard) {
+  document.documentElement.classList.add('can-copy');
+  document.addEventListener('click', async event => {
+    const button = event.target.closest('.copy button');
+    if (button) {
+      await navigator.clipboard.writeText(button.previousElementSibling.textContent);
+      button.textContent = 'Copied';
+      setTimeout(() => button.textContent = 'Copy', 2000);
+    }
+  });
+}

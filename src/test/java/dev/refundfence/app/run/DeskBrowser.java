@@ -1,0 +1,231 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.refundfence.services.Executables;
+import dev.refundfence.services.StackOperators.Operator;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * One person at the desk, with their own cookies, in the one Chromium that all tests share. Acts by keyboard only.
+ * Closing it fails the test if a page broke the content security policy or a script failed.
+ */
+final class DeskBrowser implements AutoCloseable {
+
+    private static final int MOST_TABS = 400;
+    private static final int LARGEST_PAGE_BYTES = 150_000;
+    private static Browser chromium;
+
+    final Page page;
+    private final String url;
+    private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
+
+    private DeskBrowser(String url, boolean javaScript) {
+        this.url = url;
+        BrowserContext context = chromium()
+                .newContext(new Browser.NewContextOptions()
+                        .setJavaScriptEnabled(javaScript)
+                        .setTimezoneId("Asia/Taipei")
+                        .setViewportSize(1280, 800));
+        context.setDefaultTimeout(60_000);
+        context.onWebError(error -> scriptErrors.add(error.error()));
+        context.onConsoleMessage(message -> {
+            if (message.text().contains("Content Security Policy")) {
+                scriptErrors.add(message.text());
+            }
+        });
+        page = context.newPage();
+    }
+
+    /** Not logged in. {@code url}: the application's. */
+    static DeskBrowser at(String url) {
+        return new DeskBrowser(url, true);
+    }
+
+    static DeskBrowser withoutJavaScript(String url) {
+        return new DeskBrowser(url, false);
+    }
+
+    /** Skips the test if there is no browser, unless {@code BROWSER_REQUIRED} is set. */
+    static Path assumeInstalled() {
+        Optional<Path> found = Optional.ofNullable(System.getenv("CHROMIUM"))
+                .map(Path::of)
+                .or(() -> Stream.of("chromium", "chromium-browser", "google-chrome")
+                        .flatMap(name -> Executables.find(name).stream())
+                        .findFirst());
+        String missing = "no chromium on the PATH, and CHROMIUM names none";
+        assertThat(found.isPresent() || System.getenv("BROWSER_REQUIRED") == null)
+                .as(missing)
+                .isTrue();
+        assumeTrue(found.isPresent(), missing);
+        return found.orElseThrow();
+    }
+
+    private static synchronized Browser chromium() {
+        if (chromium == null) {
+            Path program = assumeInstalled();
+            // The driver ends with this JVM, and the browser with the driver.
+            chromium = Playwright.create(
+                            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")))
+                    .chromium()
+                    .launch(new BrowserType.LaunchOptions().setExecutablePath(program));
+            PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
+        }
+        return chromium;
+    }
+
+    DeskBrowser logIn(Operator operator) {
+        return open("/desk/login").enter(operator);
+    }
+
+    /** Fills in and sends the login form that is shown. */
+    DeskBrowser enter(Operator operator) {
+        return type("Name", operator.name()).type("Password", operator.secret()).press("Log in");
+    }
+
+    /** {@code path} begins with {@code /desk}. */
+    DeskBrowser open(String path) {
+        page.navigate(url + path);
+        return this;
+    }
+
+    /** Replaces the text of the field with this label. */
+    DeskBrowser type(String label, String text) {
+        tabTo(page.getByLabel(label, new Page.GetByLabelOptions().setExact(true)));
+        page.keyboard().press("ControlOrMeta+a");
+        page.keyboard().insertText(text);
+        return this;
+    }
+
+    /** Toggles the checkbox whose label contains this text. */
+    DeskBrowser toggle(String label) {
+        tabTo(page.getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName(label)));
+        page.keyboard().press("Space");
+        return this;
+    }
+
+    /** Chooses the radio button whose label contains this text. */
+    DeskBrowser choose(String label) {
+        Locator radio = page.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(label));
+        tabTo(page.locator("input[type=radio][name='" + radio.getAttribute("name") + "']"));
+        page.keyboard().press("Space");
+        for (int i = 0; i < 10 && !radio.isChecked(); i++) {
+            page.keyboard().press("ArrowDown");
+        }
+        assertThat(radio.isChecked()).as(label).isTrue();
+        return this;
+    }
+
+    /** Presses the button whose name contains this text, and waits for the next page. */
+    DeskBrowser press(String button) {
+        return activate(page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)));
+    }
+
+    /** Follows a link whose name contains this text. */
+    DeskBrowser follow(String link) {
+        return activate(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link)));
+    }
+
+    DeskBrowser activate(Locator target) {
+        tabTo(target);
+        AtomicBoolean loaded = new AtomicBoolean();
+        Consumer<Page> listener = any -> loaded.set(true);
+        page.onLoad(listener);
+        page.keyboard().press("Enter");
+        page.waitForCondition(loaded::get);
+        page.offLoad(listener);
+        return this;
+    }
+
+    /** Presses Tab until one of the elements has the focus. */
+    void tabTo(Locator target) {
+        assertThat(target.count()).as("%s on this page: %s", target, text()).isPositive();
+        for (int tabs = 0; !(Boolean) target.evaluateAll("all => all.includes(document.activeElement)"); tabs++) {
+            assertThat(tabs).as("%s cannot be reached by keyboard", target).isLessThan(MOST_TABS);
+            page.keyboard().press("Tab");
+        }
+    }
+
+    /** The visible text beside the navigation, with single spaces. */
+    String text() {
+        return page.locator("body")
+                .locator("#content")
+                .or(page.locator("body > pre"))
+                .innerText()
+                .replaceAll("[\\s\\u00a0]+", " ");
+    }
+
+    /** Asserts that axe finds nothing in the light scheme at this width and in the dark one at 360 pixels. Needs JavaScript. */
+    DeskBrowser assertAccessible() {
+        assertThat(page.content().length()).isLessThan(LARGEST_PAGE_BYTES);
+        page.evaluate(axe());
+        assertFits(1280, ColorScheme.LIGHT);
+        assertFits(360, ColorScheme.DARK);
+        show(1280, ColorScheme.LIGHT);
+        return this;
+    }
+
+    private void assertFits(int width, ColorScheme scheme) {
+        show(width, scheme);
+        Object violations =
+                page.evaluate("async () => (await axe.run({preload: false, resultTypes: ['violations']})).violations"
+                        + ".map(found => found.id + ': ' + found.nodes.map(node => node.html).slice(0, 3))");
+        assertThat((List<?>) violations)
+                .as("%s at %d pixels", page.url(), width)
+                .isEmpty();
+        assertThat((Integer) page.evaluate("document.documentElement.scrollWidth"))
+                .as("the width of %s", page.url())
+                .isLessThanOrEqualTo(width);
+    }
+
+    void show(int width, ColorScheme scheme) {
+        page.setViewportSize(width, 800);
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+    }
+
+    /** With {@code -Drefunds.rewrite-docs=true}, saves the page as {@code docs/images/desk-NAME.png}. */
+    DeskBrowser picture(String name) {
+        if (Boolean.getBoolean("refunds.rewrite-docs")) {
+            page.evaluate("document.activeElement.blur()");
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setPath(Path.of(System.getProperty("refunds.home"), "docs/images/desk-" + name + ".png")));
+        }
+        return this;
+    }
+
+    private static String axe() {
+        try (InputStream script = DeskBrowser.class.getResourceAsStream("/axe.min.js")) {
+            return new String(script.readAllBytes(), StandardCharsets.UTF_8) + ";0";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        page.context().close();
+        assertThat(scriptErrors).isEmpty();
+    }
+}
