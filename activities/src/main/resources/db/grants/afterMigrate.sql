@@ -30,3 +30,4 @@ GRANT SELECT, INSERT ON `${schema}`.dispute_reports TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_approvals TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_budgets TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};

@@ -6,6 +6,7 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.MetricListener;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
@@ -23,8 +24,10 @@ import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
@@ -81,6 +84,21 @@ class StoreConfiguration {
     @Bean
     RefundQueries refunds(Transactions transactions) {
         return new RefundQueries(transactions);
+    }
+
+    @Bean
+    RefundSearch refundSearch(Transactions transactions) {
+        return new RefundSearch(transactions);
+    }
+
+    @Bean
+    AuditLog auditLog(Transactions transactions) {
+        return new AuditLog(transactions);
+    }
+
+    @Bean
+    OperatorActions operatorActions(Transactions transactions) {
+        return new OperatorActions(transactions);
     }
 
     @Bean

@@ -21,6 +21,8 @@ import dev.refundfence.store.operations.OverdueRefundsTest;
 import dev.refundfence.store.outbox.OutboxTest;
 import dev.refundfence.store.payment.DisputesTest;
 import dev.refundfence.store.review.ApprovalsTest;
+import dev.refundfence.store.query.AuditLogTest;
+import dev.refundfence.store.query.RefundSearchTest;
 import dev.refundfence.store.review.MovedMoneyTest;
 import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.ResolutionsTest;
@@ -79,6 +81,12 @@ class StoreOnMariaDbTest {
 
     @Nested
     class Evidence extends EvidenceRuleTest {}
+
+    @Nested
+    class Find extends RefundSearchTest {}
+
+    @Nested
+    class WhoDidWhat extends AuditLogTest {}
 
     @Nested
     class Ghost extends GhostTest {}

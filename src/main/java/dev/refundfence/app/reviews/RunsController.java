@@ -5,6 +5,8 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.query.RefundQueries;
 import io.temporal.client.WorkflowServiceException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,10 +29,12 @@ class RunsController {
 
     private final RefundQueries refunds;
     private final Runs runs;
+    private final OperatorActions actions;
 
-    RunsController(RefundQueries refunds, Runs runs) {
+    RunsController(RefundQueries refunds, Runs runs, OperatorActions actions) {
         this.refunds = refunds;
         this.runs = runs;
+        this.actions = actions;
     }
 
     record UnwedgeBody(@Nullable String reason) {}
@@ -52,6 +56,7 @@ class RunsController {
         if (refunds.find(key) == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
+        actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, key, null, why));
         try {
             boolean ended = runs.replace(refunds.request(key), operator.getName() + ": " + why);
             LOG.info("The run of {} was replaced by {}", key, operator.getName());

@@ -9,6 +9,8 @@ import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
@@ -90,7 +92,7 @@ public final class ServerIdentity {
      * @return how many refunds are looked up instead of sent
      */
     public int adopt(By by) {
-        transactions.write(ServerIdentity::recordAdoptionTime);
+        transactions.write(sql -> recordAdoption(sql, by));
         // The server takes writes, and a backlog may need longer than a request's time limits.
         transactions.endRequest();
         List<Long> waiting = transactions.read(LostCommits::plannedSends);
@@ -104,7 +106,8 @@ public final class ServerIdentity {
     }
 
     // Comes first, so that refunds accepted from now on start with a look-up.
-    private static int recordAdoptionTime(DSLContext sql) {
+    private static int recordAdoption(DSLContext sql, By by) {
+        OperatorActions.record(sql, new Action(by.who(), OperatorActions.Kind.ADOPT_DATABASE, null, null, by.why()));
         var insert = sql.insertInto(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.ID, ONLY_ROW)
                 .set(DATABASE_IDENTITY.SERVER_UUID, name(sql))

@@ -4,12 +4,18 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -73,7 +79,31 @@ public final class UndeliveredEvents {
      * @return how many were dead
      */
     public int redrive(List<String> eventIds, String operator, String reason) {
-        return transactions.write(sql -> sql.update(OUTBOX_EVENTS)
+        return transactions.write(sql -> {
+            List<Long> dead = sql.select(OUTBOX_EVENTS.ID)
+                    .from(OUTBOX_EVENTS)
+                    .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())
+                    .forUpdate()
+                    .fetch(OUTBOX_EVENTS.ID);
+            // The event's row keeps only the last redrive, and is deleted in time.
+            sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, OUTBOX_EVENTS.TYPE, OUTBOX_EVENTS.EVENT_ID)
+                    .from(OUTBOX_EVENTS)
+                    .join(REFUND_JOBS)
+                    .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
+                    .where(OUTBOX_EVENTS.ID.in(dead))
+                    .fetch(event -> new Action(
+                            operator,
+                            OperatorActions.Kind.REDRIVE,
+                            new RefundKey(new Scope(event.value1()), new OperationKey(event.value2())),
+                            event.value3() + " " + event.value4(),
+                            reason))
+                    .forEach(action -> OperatorActions.record(sql, action));
+            return makeDue(sql, dead, operator, reason);
+        });
+    }
+
+    private static int makeDue(DSLContext sql, List<Long> ids, String operator, String reason) {
+        return sql.update(OUTBOX_EVENTS)
                 .setNull(OUTBOX_EVENTS.DEAD_AT)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.NOW)
                 .set(OUTBOX_EVENTS.TRIES, 0)
@@ -81,9 +111,8 @@ public final class UndeliveredEvents {
                 .set(OUTBOX_EVENTS.REDRIVEN_BY, operator)
                 .set(OUTBOX_EVENTS.REDRIVEN_AT, DatabaseClock.NOW)
                 .set(OUTBOX_EVENTS.REDRIVE_REASON, reason)
-                .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds))
-                .and(OUTBOX_EVENTS.DEAD_AT.isNotNull())
-                .execute());
+                .where(OUTBOX_EVENTS.ID.in(ids))
+                .execute();
     }
 
     /** Lists the events whose column {@code since} is set, ordered by it. */

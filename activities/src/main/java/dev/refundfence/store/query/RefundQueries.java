@@ -50,7 +50,7 @@ public final class RefundQueries {
             .limit(DSL.inline(1)));
 
     /** Selects a {@link RefundDetails.Refund} as one field. */
-    private static final SelectField<RefundDetails.Refund> REFUND = DSL.row(
+    static final SelectField<RefundDetails.Refund> REFUND = DSL.row(
                     REFUND_JOBS.OPERATION_KEY,
                     REFUND_JOBS.SCOPE,
                     REFUND_JOBS.PAYMENT_ID,

@@ -1,0 +1,26 @@
+package dev.refundfence.store.query;
+
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects refunds of all callers. A null component selects all, and so does an empty set.
+ *
+ * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
+ *     reference, or an ordered amount in major units
+ * @param currency the ordered currency
+ * @param givenBack if true, only booked refunds, and the period is that of the booking; otherwise that of the request
+ * @param from the period's start, inclusive
+ * @param until the period's end, exclusive
+ */
+public record RefundFilter(
+        @Nullable String text,
+        Set<RefundState> states,
+        @Nullable String provider,
+        @Nullable String scope,
+        @Nullable String currency,
+        boolean givenBack,
+        @Nullable Instant from,
+        @Nullable Instant until) {}

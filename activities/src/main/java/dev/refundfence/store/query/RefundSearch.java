@@ -1,0 +1,200 @@
+package dev.refundfence.store.query;
+
+import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.query.Candidates.Window;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record2;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Finds refunds of all callers for operators. Each statement reads a bounded number of rows. Thread-safe. */
+public final class RefundSearch {
+
+    private static final int BATCH = 500;
+
+    private final Transactions transactions;
+
+    public RefundSearch(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** A refund, and its caller's reason for it; null if none was given. */
+    public record Found(
+            RefundDetails.Refund refund, @Nullable String reason) {}
+
+    /**
+     * Matches, newest first.
+     *
+     * @param next where the search goes on; null if nothing is left. A page that is not full has one if older refunds
+     *     were not searched yet
+     */
+    public record Page(List<Found> items, @Nullable PageCursor next) {}
+
+    /** The matches in one currency and state. {@code minor} counts what was booked, or else what was ordered. */
+    public record Sum(String currency, RefundState state, long count, BigInteger minor) {
+        private Sum plus(Sum other) {
+            return new Sum(currency, state, count + other.count, minor.add(other.minor));
+        }
+    }
+
+    /** At most {@code limit} matches. {@code after} is null for the first page. */
+    public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
+        return transactions.read(sql -> {
+            Plan plan = Plan.of(sql, filter);
+            Window window = plan.candidates().window(sql, after);
+            // One extra row shows whether another page follows.
+            List<PageCursor> matches = plan.matches(sql, window, limit + 1);
+            return matches.size() > limit
+                    ? new Page(load(sql, matches.subList(0, limit)), matches.get(limit - 1))
+                    : new Page(load(sql, matches), window.last());
+        });
+    }
+
+    /** The sums of all matches, by currency; null if that takes more than one window. */
+    public @Nullable List<Sum> quickSums(RefundFilter filter) {
+        return transactions.read(sql -> {
+            Plan plan = Plan.of(sql, filter);
+            Window window = plan.candidates().window(sql, null);
+            return window.last() == null ? plan.sums(sql, window) : null;
+        });
+    }
+
+    /** The sums of all matches, by currency. Takes seconds for a million refunds, and is no snapshot. */
+    public List<Sum> sums(RefundFilter filter) {
+        Plan plan = transactions.read(sql -> Plan.of(sql, filter));
+        Map<String, Sum> sums = new TreeMap<>();
+        forEachWindow(
+                plan,
+                window -> transactions
+                        .read(sql -> plan.sums(sql, window))
+                        .forEach(sum -> sums.merge(sum.currency() + sum.state(), sum, Sum::plus)));
+        return List.copyOf(sums.values());
+    }
+
+    /** Gives each match to {@code reader} once, newest first. No connection is held while it runs; this is no snapshot. */
+    public void forEach(RefundFilter filter, Consumer<Found> reader) {
+        Plan plan = transactions.read(sql -> Plan.of(sql, filter));
+        forEachWindow(plan, window -> {
+            List<PageCursor> matches = transactions.read(sql -> plan.matches(sql, window, Integer.MAX_VALUE));
+            for (int from = 0; from < matches.size(); from += BATCH) {
+                List<PageCursor> batch = matches.subList(from, Math.min(from + BATCH, matches.size()));
+                transactions.read(sql -> load(sql, batch)).forEach(reader);
+            }
+        });
+    }
+
+    /** The payments that have this id, at their caller or at their provider. */
+    public List<StoredPayment> payments(String id) {
+        return transactions.read(sql ->
+                SearchText.payments(sql, id).stream().map(StoredPayment::of).toList());
+    }
+
+    /** The callers that have registered a payment. */
+    public List<String> scopes() {
+        return transactions.read(SearchText::scopes);
+    }
+
+    private void forEachWindow(Plan plan, Consumer<Window> reader) {
+        PageCursor next = null;
+        do {
+            PageCursor after = next;
+            Window window = transactions.read(sql -> plan.candidates().window(sql, after));
+            reader.accept(window);
+            next = window.last();
+        } while (next != null);
+    }
+
+    private static List<Found> load(DSLContext sql, List<PageCursor> matches) {
+        List<Long> ids = matches.stream().map(PageCursor::id).toList();
+        Map<Long, Found> found = sql.select(REFUND_JOBS.ID, RefundQueries.REFUND, REFUND_JOBS.REASON)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.in(ids))
+                .fetchMap(REFUND_JOBS.ID, row -> new Found(row.value2(), row.value3()));
+        return ids.stream().map(found::get).toList();
+    }
+
+    static Condition within(Field<Instant> time, @Nullable Instant from, @Nullable Instant until) {
+        return DSL.and(
+                from == null ? DSL.noCondition() : time.ge(from), until == null ? DSL.noCondition() : time.lt(until));
+    }
+
+    static Condition equalIfGiven(Field<String> field, @Nullable String value) {
+        return value == null ? DSL.noCondition() : field.eq(value);
+    }
+
+    /** {@code wanted} is the whole filter, so the choice of candidates changes only the speed. */
+    private record Plan(Candidates candidates, Condition wanted) {
+
+        static Plan of(DSLContext sql, RefundFilter filter) {
+            SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
+            List<String> states =
+                    filter.states().stream().map(RefundState::word).toList();
+            return new Plan(
+                    Candidates.of(sql, filter, text),
+                    DSL.and(
+                            text == null ? DSL.noCondition() : text.matches(),
+                            states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
+                            equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
+                            equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
+                            equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
+                            filter.givenBack() ? PAYMENT_REFUNDS.JOB_ID.isNotNull() : DSL.noCondition(),
+                            within(
+                                    filter.givenBack() ? PAYMENT_REFUNDS.COMPLETED_AT : REFUND_JOBS.CREATED_AT,
+                                    filter.from(),
+                                    filter.until())));
+        }
+
+        List<PageCursor> matches(DSLContext sql, Window window, int limit) {
+            return sql.select(window.time(), REFUND_JOBS.ID)
+                    .hint("STRAIGHT_JOIN")
+                    .from(rows(window))
+                    .where(wanted)
+                    .orderBy(window.order())
+                    .limit(limit)
+                    .fetch((Record2<Instant, Long> row) -> new PageCursor(row.value1(), row.value2()));
+        }
+
+        List<Sum> sums(DSLContext sql, Window window) {
+            Field<String> currency =
+                    DSL.coalesce(PAYMENT_REFUNDS.CURRENCY, REFUND_JOBS.CURRENCY).as("moved_in");
+            return sql.select(
+                            currency,
+                            REFUND_JOBS.STATE,
+                            DSL.count(),
+                            DSL.sum(DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
+                    .hint("STRAIGHT_JOIN")
+                    .from(rows(window))
+                    .where(wanted)
+                    .groupBy(currency, REFUND_JOBS.STATE)
+                    .orderBy(currency)
+                    .fetch(row -> new Sum(
+                            row.value1(),
+                            RefundState.of(row.value2()),
+                            row.value3(),
+                            row.value4().toBigIntegerExact()));
+        }
+
+        private static Table<?> rows(Window window) {
+            return window.table()
+                    .join(REFUND_JOBS.forceIndex("PRIMARY"))
+                    .on(REFUND_JOBS.ID.eq(Candidates.ID))
+                    .leftJoin(PAYMENT_REFUNDS.forceIndex("PRIMARY"))
+                    .on(PAYMENT_REFUNDS.JOB_ID.eq(Candidates.ID));
+        }
+    }
+}

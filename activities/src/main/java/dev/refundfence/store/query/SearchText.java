@@ -1,0 +1,159 @@
+package dev.refundfence.store.query;
+
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.query.Candidates.Range;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.impl.DSL;
+
+/**
+ * Everything that a typed text may mean.
+ *
+ * @param ranges the index ranges that contain all matches
+ * @param matches selects the matches in {@code refund_jobs}
+ */
+record SearchText(List<Range> ranges, Condition matches) {
+
+    // A sign or code, the whole part with or without grouping, the decimals, a sign or code.
+    private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
+            + "(?<number>\\d[\\d.,']{0,23})(?:(?<after>[A-Z]{3})|\\p{Sc})?");
+    private static final Pattern WHOLE = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
+
+    private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
+            .collect(Collectors.groupingBy(
+                    currency -> Math.max(0, currency.getDefaultFractionDigits()),
+                    Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
+
+    static SearchText of(DSLContext sql, String text) {
+        Condition named = REFUND_JOBS.ID.in(named(sql, text));
+        List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
+        List<Condition> matches = new ArrayList<>(List.of(named));
+        for (PaymentsRecord payment : payments(sql, text)) {
+            Condition ofPayment =
+                    REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+            ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
+            matches.add(ofPayment);
+        }
+        for (Amount amount : amounts(text)) {
+            Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
+            ranges.add(new Range("ix_refund_jobs_amount", ofAmount));
+            matches.add(ofAmount.and(REFUND_JOBS.CURRENCY.in(amount.currencies())));
+        }
+        return new SearchText(ranges, DSL.or(matches));
+    }
+
+    /** The payments with this id, ours or the provider's. */
+    static List<PaymentsRecord> payments(DSLContext sql, String text) {
+        return sql.selectFrom(PAYMENTS)
+                .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.eq(text))
+                .union(DSL.selectFrom(PAYMENTS)
+                        .where(DSL.or(accounts(sql).stream()
+                                .map(account -> PAYMENTS.PROVIDER
+                                        .eq(account.provider())
+                                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account.name())))
+                                .toList()))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(text)))
+                .fetch();
+    }
+
+    // The unique keys begin with the scope, or with provider and account. There are few of those, and the server skips
+    // through an index to list them, so no further index is needed.
+    static List<String> scopes(DSLContext sql) {
+        return sql.selectDistinct(PAYMENTS.SCOPE).from(PAYMENTS).fetch(PAYMENTS.SCOPE);
+    }
+
+    static List<String> providers(DSLContext sql) {
+        return accounts(sql).stream().map(Account::provider).distinct().toList();
+    }
+
+    private record Account(String provider, String name) {}
+
+    private static List<Account> accounts(DSLContext sql) {
+        return sql.selectDistinct(PAYMENTS.PROVIDER, PAYMENTS.PROVIDER_ACCOUNT)
+                .from(PAYMENTS)
+                .fetch(row -> new Account(row.value1(), row.value2()));
+    }
+
+    private static List<Long> named(DSLContext sql, String text) {
+        Select<Record1<Long>> named = ids(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.eq(text)))
+                .union(ids(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
+                .union(DSL.select(REFUND_JOBS.ID)
+                        .from(PROVIDER_OBSERVATIONS)
+                        .straightJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                        .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                        .and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                        // Banks print the reference in groups.
+                        .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(text, withoutBlanks(text))));
+        for (Account account : accounts(sql)) {
+            named = named.union(ids(DSL.and(
+                    REFUND_JOBS.PROVIDER.eq(account.provider()),
+                    REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()),
+                    REFUND_JOBS.PROVIDER_KEY.eq(text))));
+        }
+        return sql.fetch(named).map(Record1::value1);
+    }
+
+    private static Select<Record1<Long>> ids(Condition which) {
+        return DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(which);
+    }
+
+    private record Amount(long minor, List<String> currencies) {}
+
+    /** "15" is 1500 in EUR and 15 in JPY. */
+    private static List<Amount> amounts(String text) {
+        Matcher typed = AMOUNT.matcher(withoutBlanks(text).toUpperCase(Locale.ROOT));
+        if (!typed.matches()) {
+            return List.of();
+        }
+        String code = typed.group("before") == null ? typed.group("after") : typed.group("before");
+        List<Amount> amounts = new ArrayList<>();
+        for (BigDecimal number : numbers(typed.group("number"))) {
+            CURRENCIES_BY_DECIMALS.forEach((decimals, currencies) -> {
+                BigDecimal minor = number.movePointRight(decimals).stripTrailingZeros();
+                if (minor.scale() <= 0
+                        && minor.compareTo(BigDecimal.valueOf(Money.MAX_MINOR)) <= 0
+                        && (code == null || currencies.contains(code))) {
+                    amounts.add(new Amount(minor.longValueExact(), code == null ? currencies : List.of(code)));
+                }
+            });
+        }
+        return amounts;
+    }
+
+    /** Point and comma both group digits and begin the decimals somewhere, so "1,500" has two readings. */
+    private static List<BigDecimal> numbers(String digits) {
+        int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
+        Stream<String> whole = WHOLE.matcher(digits).matches() ? Stream.of(ungrouped(digits)) : Stream.empty();
+        Stream<String> withDecimals =
+                last > 0 && WHOLE.matcher(digits.substring(0, last)).matches()
+                        ? Stream.of(ungrouped(digits.substring(0, last)) + "." + ungrouped(digits.substring(last + 1)))
+                        : Stream.empty();
+        return Stream.concat(whole, withDecimals).map(BigDecimal::new).toList();
+    }
+
+    private static String ungrouped(String digits) {
+        return digits.replaceAll("\\D", "");
+    }
+
+    private static String withoutBlanks(String text) {
+        return text.replaceAll("\\h", "");
+    }
+}

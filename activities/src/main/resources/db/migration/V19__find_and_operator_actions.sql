@@ -1,0 +1,29 @@
+-- The desk finds refunds by amount, and by the day on which they were given back. Each entry is written once and never changes.
+CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
+CREATE INDEX ix_payment_refunds_completed ON payment_refunds (completed_at);
+
+-- What operators did that no other table keeps. scope and operation_key are null unless it concerns one refund. Append-only.
+CREATE TABLE operator_actions (
+    id            BIGINT        NOT NULL AUTO_INCREMENT,
+    operator      VARCHAR(128)  NOT NULL,
+    action        VARCHAR(32)   NOT NULL,
+    scope         VARCHAR(64)   NULL,
+    operation_key VARCHAR(128)  NULL,
+    detail        VARCHAR(500)  NULL,
+    reason        VARCHAR(1000) NULL,
+    at            DATETIME(6)   NOT NULL,
+    CONSTRAINT pk_operator_actions PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The audit log reads each of these tables newest first. Only operators write them.
+CREATE INDEX ix_operator_actions_at ON operator_actions (at);
+CREATE INDEX ix_review_resolutions_proposed ON review_resolutions (proposed_at);
+CREATE INDEX ix_review_resolutions_approved ON review_resolutions (approved_at);
+CREATE INDEX ix_dismissed_orphans_at ON dismissed_orphans (at);
+
+-- Until now only an event's row had its last redrive, and that row is deleted in time.
+/* [jooq ignore start] */
+INSERT INTO operator_actions (operator, action, scope, operation_key, detail, reason, at)
+    SELECT redriven_by, 'redrive', scope, operation_key, CONCAT(type, ' ', event_id), redrive_reason, redriven_at
+    FROM outbox_events JOIN refund_jobs ON refund_jobs.id = job_id WHERE redriven_at IS NOT NULL;
+/* [jooq ignore stop] */

@@ -1,0 +1,190 @@
+package dev.refundfence.store.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.PageCursor;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Searches more refunds than one window holds, and compares with what a plain statement selects. */
+@Tag("service")
+public class RefundSearchTest {
+    private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
+    private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
+    private static final String TABLES = " FROM refund_jobs j LEFT JOIN payment_refunds b ON b.job_id = j.id WHERE ";
+
+    private static StoreFixture store;
+    private static RefundSearch search;
+
+    // One a minute, with gaps in the ids, each third 20 minutes out of order. Hours of bookings share their time.
+    @BeforeAll
+    static void fill() {
+        store = StoreFixture.shared();
+        search = new RefundSearch(store.transactions);
+        store.rows.execute("""
+                INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account,
+                    provider_key, amount_minor, currency, priority, state, next_action, provider_refund_id, created_at,
+                    updated_at, closed_at)
+                WITH RECURSIVE hundred (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM hundred WHERE i < 109),
+                    numbers AS (SELECT a.i * 110 + b.i + 1 AS n FROM hundred a, hundred b)
+                SELECT n + n DIV 50, IF(n % 7 = 0, 'kiosk', 'shop'), CONCAT('r-', n), '', CONCAT('pay-', n % 20),
+                    IF(n % 20 < 10, 'ledger', 'stripe'), 'default', CONCAT('key', n), IF(n % 11 = 0, 1500, 200000 + n),
+                    ELT(1 + n % 3, 'EUR', 'JPY', 'KWD'), 3, IF(n % 10 = 0, 'failed', 'succeeded'), 'send', CONCAT('re_', n),
+                    TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n - IF(n % 3 = 0, 20, 0) MINUTE, '2026-03-01', '2026-03-01'
+                FROM numbers""");
+        store.rows.execute("""
+                INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, provider_refund_id, completed_at)
+                SELECT id, scope, payment_id, amount_minor - id % 2, IF(id % 500 = 1, 'USD', currency), provider_refund_id,
+                    DATE(created_at) + INTERVAL id % 30 HOUR
+                FROM refund_jobs WHERE state = 'succeeded'""");
+        store.rows.execute("""
+                INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency,
+                    captured_minor, created_at)
+                SELECT DISTINCT scope, payment_id, provider, 'default', CONCAT('pi_', scope, payment_id), 'EUR', 1, '2026-03-01'
+                FROM refund_jobs""");
+        store.rows.execute("""
+                INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
+                    verified, payload, heard_at, bank_reference)
+                VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private static RefundFilter text(String text) {
+        return new RefundFilter(text, Set.of(), null, null, null, false, null, null);
+    }
+
+    private static List<String> keys(RefundSearch.Page page) {
+        return page.items().stream().map(found -> found.refund().operationKey()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r-41                          | r-41
+            re_41                         | r-41
+            key41                         | r-41
+            74012345678901234567890       | r-41
+            7401 2345 6789 0123 4567 890  | r-41
+            2000.42                       | r-42
+            2.000,42 €                    | r-42
+            €2,000.42                     | r-42
+            eur 2 000,42                  | r-42
+            ¥200,043                      | r-43
+            200043                        | r-43
+            200.041 KWD                   | r-41
+            2000.42 USD                   |
+            200042                        |
+            R-41                          |
+            r-4%                          |
+            ' OR 1=1 --                   |
+            999999999999999999999999      |
+            1..,                          |
+            """, quoteCharacter = '"')
+    void one_text_finds_a_refund_by_any_of_its_names_or_its_amount(String text, String key) {
+        assertThat(keys(search.page(text(text), null, 10))).isEqualTo(key == null ? List.of() : List.of(key));
+    }
+
+    @Test
+    void payment_is_found_by_its_id_at_each_caller_and_at_its_provider() {
+        assertThat(search.payments("pay-3")).hasSize(2);
+        assertThat(search.payments("pi_kioskpay-3"))
+                .singleElement()
+                .satisfies(found -> assertThat(found.payment().scope().value()).isEqualTo("kiosk"));
+    }
+
+    static Stream<Arguments> filters() {
+        String second = " >= '2026-03-02' AND %s < '2026-03-03'";
+        return Stream.of(
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null),
+                        "j.provider = 'stripe' AND j.scope = 'kiosk' AND j.currency = 'JPY'"),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null),
+                        "state = 'succeeded' AND provider = 'stripe' AND j.currency = 'KWD'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null,
+                                Set.of(RefundState.FAILED, RefundState.READY),
+                                null,
+                                null,
+                                null,
+                                false,
+                                null,
+                                null),
+                        "state = 'failed'"),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null),
+                        "state = 'failed' AND j.scope = 'shop' AND j.currency = 'EUR'"),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY),
+                        "created_at" + second.formatted("created_at")),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
+                        "completed_at" + second.formatted("completed_at")),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null),
+                        "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
+                Arguments.of(
+                        new RefundFilter("15", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
+                        "j.amount_minor = 1500 AND j.currency = 'EUR' AND completed_at"
+                                + second.formatted("completed_at")),
+                Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
+                Arguments.of(text("pi_kioskpay-3"), "j.scope = 'kiosk' AND j.payment_id = 'pay-3'"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("filters")
+    void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
+        String order = filter.givenBack() && filter.text() == null ? "completed_at DESC, id DESC" : "id DESC";
+        List<String> expected = store.transactions.read(
+                sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY " + order)
+                        .getValues(0, String.class));
+        List<String> paged = new ArrayList<>();
+        PageCursor next = null;
+        do {
+            RefundSearch.Page page = search.page(filter, next, 700);
+            paged.addAll(keys(page));
+            next = page.next();
+        } while (next != null);
+        List<String> exported = new ArrayList<>();
+        search.forEach(filter, found -> exported.add(found.refund().operationKey()));
+
+        assertThat(expected).isNotEmpty().isEqualTo(paged).isEqualTo(exported);
+        assertThat(search.sums(filter)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
+    }
+
+    @Test
+    void quick_sums_are_whole_or_missing() {
+        assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY)))
+                .containsExactlyInAnyOrderElementsOf(plainSums("DATE(completed_at) = '2026-03-02'"));
+        assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, null, null)))
+                .isNull();
+    }
+
+    private static List<RefundSearch.Sum> plainSums(String condition) {
+        return store.transactions.read(sql -> sql.fetch("SELECT COALESCE(b.currency, j.currency), state, COUNT(*),"
+                        + " SUM(COALESCE(b.amount_minor, j.amount_minor))" + TABLES + condition + " GROUP BY 1, 2")
+                .map(row -> new RefundSearch.Sum(
+                        row.get(0, String.class),
+                        RefundState.of(row.get(1, String.class)),
+                        row.get(2, Long.class),
+                        row.get(3, BigInteger.class))));
+    }
+}
