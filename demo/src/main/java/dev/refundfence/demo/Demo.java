@@ -97,13 +97,24 @@ public final class Demo {
                         .toList();
         LedgerShop ledger =
                 new LedgerShop(stack.ledgerUrl(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
-        return new Demonstration(stack, ledger, options.kill(), out)
-                .run(orders, ShopFiles.payments(options.home().resolve("examples/payments.csv")));
+        Demonstration demonstration = new Demonstration(stack, ledger, options.kill(), out);
+        boolean clean =
+                demonstration.run(orders, ShopFiles.payments(options.home().resolve("examples/payments.csv")));
+        if (clean) {
+            demonstration.leaveTwoForPeople();
+        }
+        return clean;
     }
 
     private void keep(Stack stack) {
         out.println("\nthe stack stays up until Ctrl-C:");
         stack.addresses().forEach((what, where) -> out.printf("  %-14s %s%n", what, where));
+        // These passwords open only this stack, which listens on loopback and ends with this process.
+        out.println(
+                "\nopen " + stack.applicationUrl() + "/desk and log in; a decision by one is approved by the other:");
+        for (var operator : List.of(stack.operators().first(), stack.operators().second())) {
+            out.printf("  %-16s password %s%n", operator.name(), operator.secret());
+        }
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.park(this);
         }

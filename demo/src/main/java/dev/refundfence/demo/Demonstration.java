@@ -55,7 +55,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         List<Scenario> scenarios = Scenario.all(orders, payments);
         provider.inject(scenarios);
 
-        Submission.Result submitted = submit(orders);
+        Submission.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
         try (OurBooks books = new OurBooks(stack.applicationSchema())) {
             long returns = scenarios.stream().filter(Scenario::isReturn).count();
             awaitEnd(books, new Expected(submitted.accepted(), returns), Reviewer.of(stack));
@@ -76,6 +76,35 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
             report.print(out);
             return report.isClean();
         }
+    }
+
+    /** Adds two refunds whose answers name a wrong amount: one waits for a decision, one for its approval. */
+    void leaveTwoForPeople() {
+        List<PaidOrder> payments = List.of(
+                new PaidOrder("pay-9001", "ledger", "shopper-9001/order-9001", 24_900, "EUR"),
+                new PaidOrder("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
+        payments.forEach(provider::take);
+        register(payments);
+        provider.inject(payments.stream().map(Scenario::forPerson).toList());
+        List<RefundOrder> orders = payments.stream()
+                .map(paid -> new RefundOrder(
+                        stack.client().scope(),
+                        paid.paymentId().replace("pay", "refund"),
+                        paid.paymentId(),
+                        paid.capturedMinor(),
+                        paid.currency(),
+                        "arrived damaged",
+                        null,
+                        null))
+                .toList();
+        submit(orders, () -> {});
+        Reviewer reviewer = Reviewer.of(stack);
+        long deadline = System.nanoTime() + STUCK.toNanos();
+        while (reviewer.waiting() < orders.size() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        reviewer.proposeBooking(orders.getLast());
+        out.printf(Locale.ROOT, "%n%d more refunds are left waiting for a person at the desk%n", reviewer.waiting());
     }
 
     /** Registers the payments with the application, as the shop's checkout would. */
@@ -103,8 +132,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 "currency", order.currency());
     }
 
-    private Submission.Result submit(List<RefundOrder> orders) {
-        Runnable half = kill ? this::killAndRestart : () -> {};
+    private Submission.Result submit(List<RefundOrder> orders, Runnable half) {
         try (Submission submission = Submission.to(
                 stack.temporal().address(),
                 stack.temporal().namespace(),

@@ -1,5 +1,9 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.ProviderKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
@@ -9,7 +13,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import org.springframework.web.client.RestClient;
 
-/** Plays the operator: resolves every open review with another look-up. */
+/** Plays the second operator, so that the first, who is the user, may approve its proposal. */
 final class Reviewer {
 
     private final RestClient desk;
@@ -19,7 +23,7 @@ final class Reviewer {
     }
 
     static Reviewer of(Stack stack) {
-        var operator = stack.operators().first();
+        var operator = stack.operators().second();
         return new Reviewer(RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
                 .requestInterceptor(new BasicAuthenticationInterceptor(operator.name(), operator.secret()))
@@ -30,11 +34,38 @@ final class Reviewer {
 
     private record Reviews(List<Review> items) {}
 
-    void lookUpAgain() {
+    private List<Review> open() {
         Reviews open = desk.get().uri("/reviews").retrieve().body(Reviews.class);
-        if (open != null) {
-            open.items().forEach(this::lookUpAgain);
-        }
+        return open == null ? List.of() : open.items();
+    }
+
+    int waiting() {
+        return open().size();
+    }
+
+    /** Resolves every open review with another look-up. */
+    void lookUpAgain() {
+        open().forEach(this::lookUpAgain);
+    }
+
+    /** Proposes to book the refund as ordered, if it is in review. The ledger's id of a refund is our provider key. */
+    void proposeBooking(RefundOrder order) {
+        RefundKey key = new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
+        open().stream()
+                .filter(review -> review.operation_key().equals(order.operationKey()))
+                .forEach(review -> desk.post()
+                        .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .body(Map.of(
+                                "resolution", "confirm_succeeded",
+                                "attempt", review.attempt(),
+                                "provider_refund_id",
+                                        ProviderKey.of(key, ProviderKey.MAX_LENGTH)
+                                                .value(),
+                                "evidence", "the ledger's statement",
+                                "reason", "the full amount was paid; only the answer was wrong"))
+                        .retrieve()
+                        .toBodilessEntity());
     }
 
     /** Gives the refund a new run, which is safe in any state. */

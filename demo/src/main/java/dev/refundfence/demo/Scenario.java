@@ -80,6 +80,16 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                 .toList();
     }
 
+    /** Stops the payment's refund for a person. A webhook would end the review. */
+    static Scenario forPerson(PaidOrder payment) {
+        return new Scenario(
+                List.of(
+                        Map.of("do", "wrong_amount", "by_minor", -500, "for_ref_tx", payment.debit(), "times", 1),
+                        Map.of("do", "webhook_never", "for_ref_tx", payment.debit())),
+                "answer with a wrong amount",
+                "waits for a person");
+    }
+
     boolean isReturn() {
         return "bounce".equals(faults.getFirst().get("do"));
     }

@@ -81,10 +81,10 @@ final class Up implements Callable<Integer> {
 
     private static void sayOperators(Progress progress) {
         StackOperators.running(LocalStack.folder())
-                .ifPresent(operators -> progress.say("review desk: ./refunds review list finds this stack as '"
+                .ifPresent(operators -> progress.say("log in at the desk with a name and the password below it in "
+                        + StackOperators.file(LocalStack.folder()) + "\n./refunds review list finds this stack as '"
                         + operators.first().name() + "'; to approve, REFUNDS_OPERATOR="
-                        + operators.second().name() + ". Names and passwords: "
-                        + StackOperators.file(LocalStack.folder())));
+                        + operators.second().name()));
     }
 
     private static void print(Map<String, String> addresses, PrintStream out) {

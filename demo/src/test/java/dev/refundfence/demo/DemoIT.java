@@ -29,7 +29,7 @@ class DemoIT {
         System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
         assertThat(said.toString(StandardCharsets.UTF_8))
-                .contains("differences: 0   duplicates: 0")
+                .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
                 // Books that agree prove nothing where nothing went wrong.
                 .containsPattern("[1-9]\\d* +replies cut after the money moved")
                 .containsPattern("[1-9]\\d* +answers that came too late")
