@@ -23,6 +23,8 @@ import dev.refundfence.store.payment.DisputesTest;
 import dev.refundfence.store.review.ApprovalsTest;
 import dev.refundfence.store.query.AuditLogTest;
 import dev.refundfence.store.query.RefundSearchTest;
+import dev.refundfence.store.query.WorkListTest;
+import dev.refundfence.store.review.ApprovalsTest;
 import dev.refundfence.store.review.MovedMoneyTest;
 import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.ResolutionsTest;
@@ -108,6 +110,9 @@ class StoreOnMariaDbTest {
 
     @Nested
     class Sweep extends OverdueRefundsTest {}
+
+    @Nested
+    class NeedsMe extends WorkListTest {}
 
     @Nested
     class Transaction extends TransactionTest {}

@@ -32,6 +32,11 @@ public final class ProblemException extends RuntimeException {
         return problem;
     }
 
+    /** The time after which a retry may succeed; null if it never will. */
+    public @Nullable Duration retryAfter() {
+        return retryAfter;
+    }
+
     HttpHeaders headers() {
         return retryAfter == null ? new HttpHeaders() : ProblemResponses.retryAfter(retryAfter);
     }

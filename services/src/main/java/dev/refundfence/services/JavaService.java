@@ -49,10 +49,11 @@ final class JavaService {
         }
 
         /** A recipe for another instance, with free ports and its own log. */
-        Recipe another(String name) {
+        Recipe another(String name, Map<String, String> changed) {
             int port = Ports.free();
             int management = Ports.free();
             Map<String, String> own = new HashMap<>(environment);
+            own.putAll(changed);
             own.put("SERVER_PORT", "" + port);
             own.put("MANAGEMENT_SERVER_PORT", "" + management);
             return new Recipe(name, program, arguments, own, port, management, log.resolveSibling(name + ".log"));

@@ -148,9 +148,15 @@ public final class Stack implements AutoCloseable {
     }
 
     /** Adds an instance of the application on free ports, with the same database, Temporal and ledger. It is not started. */
-    public synchronized Instance addApplication() {
+    public Instance addApplication() {
+        return addApplication(Map.of());
+    }
+
+    /** The same with some environment variables changed. */
+    public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
-        Instance another = new Instance(progress, settings.application().another("application-" + (others.size() + 2)));
+        Instance another =
+                new Instance(progress, settings.application().another("application-" + (others.size() + 2), changed));
         others.add(another);
         return another;
     }

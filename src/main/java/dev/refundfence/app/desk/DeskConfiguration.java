@@ -2,7 +2,10 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.refund.Sha256;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.DeskSessions;
+import dev.refundfence.store.query.WorkList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +33,16 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Bean
     Sessions sessions(DeskSessions store, RefundsProperties properties) {
         return new Sessions(store, properties.operators(), properties.desk().idleTimeout());
+    }
+
+    @Bean
+    WorkList workList(Transactions transactions) {
+        return new WorkList(transactions);
+    }
+
+    @Bean
+    BacklogCounts backlogCounts(Transactions transactions) {
+        return new BacklogCounts(transactions);
     }
 
     @Override

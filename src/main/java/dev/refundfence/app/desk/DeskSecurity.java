@@ -5,6 +5,7 @@ import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.reviews.RequestRules;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -44,7 +45,7 @@ class DeskSecurity {
             + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     // htmx stops polling at this status.
-    private static final int STOP_POLLING = 286;
+    static final int STOP_POLLING = 286;
 
     private final Sessions sessions;
     private final ErrorPages errors;
@@ -88,7 +89,7 @@ class DeskSecurity {
                 .addFilterBefore(
                         (request, response, chain) -> {
                             if (admit((HttpServletRequest) request, (HttpServletResponse) response)) {
-                                chain.doFilter(request, response);
+                                serve((HttpServletRequest) request, (HttpServletResponse) response, chain);
                             }
                         },
                         CsrfFilter.class)
@@ -133,6 +134,20 @@ class DeskSecurity {
             LOG.warn("A session could not be checked: {}", failure.getMessage());
             errors.write(request, response, ErrorPages.NO_DATABASE);
             return false;
+        }
+    }
+
+    // A template fails after its controller has returned, where no exception handler applies.
+    private void serve(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try {
+            chain.doFilter(request, response);
+        } catch (ServletException failure) {
+            if (response.isCommitted()) {
+                throw failure;
+            }
+            LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
+            errors.write(request, response, ErrorPages.OUR_FAULT);
         }
     }
 

@@ -53,6 +53,10 @@ class ErrorPages {
             503,
             "The database did not answer",
             "Try again in a moment. If you sent a form, it may or may not have been saved: check before you send it again.");
+    static final Failure OUR_FAULT = new Failure(
+            500,
+            "Something went wrong on our side",
+            "Tell your administrator the time; the log has the details. If you sent a form, check whether it was saved.");
 
     private final ViewResolver views;
 
@@ -91,11 +95,7 @@ class ErrorPages {
     @ExceptionHandler
     ModelAndView unexpected(Exception failure, HttpServletRequest request) {
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
-        return page(
-                new Failure(
-                        500,
-                        "Something went wrong on our side",
-                        "Tell your administrator the time; the log has the details. If you sent a form, check whether it was saved."));
+        return page(OUR_FAULT);
     }
 
     /** For filters, which run outside the controllers. */

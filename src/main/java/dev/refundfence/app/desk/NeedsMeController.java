@@ -1,14 +1,124 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.refund.Hold;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.query.WorkList.Total;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
 
 /** The list of everything that waits for a person. */
 @Controller
 class NeedsMeController {
 
+    private static final int PAGE_SIZE = 50;
+
+    private final WorkList work;
+    private final BacklogCounts backlog;
+
+    NeedsMeController(WorkList work, BacklogCounts backlog) {
+        this.work = work;
+        this.backlog = backlog;
+    }
+
+    /** The refunds of one cause. {@code sums}: one for each currency; {@code form}: where the reader can decide them together, or null. */
+    record Group(
+            String cause, int count, String sums, @Nullable String form) {}
+
+    /** Something that waits and is not one refund. */
+    record Alert(String title, String detail, String link) {}
+
     @GetMapping("/desk")
-    String list() {
+    String list(
+            @RequestParam(defaultValue = "") String cause,
+            @RequestParam(defaultValue = "AGE") WorkList.Order order,
+            @RequestParam(defaultValue = "0") int from,
+            Reader reader,
+            Model model) {
+        List<Total> totals = work.totals();
+        List<Group> groups = groups(totals, reader);
+        List<Total> chosen = totals.stream()
+                .filter(total -> cause.isEmpty() || total.cause().equals(cause))
+                .toList();
+        int count = chosen.stream().mapToInt(Total::count).sum();
+        int first = from < 0 || from >= count ? 0 : from;
+        model.addAttribute("items", work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE))
+                .addAttribute("groups", groups)
+                .addAttribute("alerts", alerts(reader))
+                .addAttribute("cause", cause)
+                .addAttribute("order", order.name())
+                .addAttribute("count", count)
+                .addAttribute("sums", sums(chosen, reader))
+                .addAttribute("from", first)
+                .addAttribute("size", PAGE_SIZE)
+                .addAttribute("poll", "/desk/news?seen=" + totals.hashCode());
         return "needs-me";
+    }
+
+    @GetMapping("/desk/news")
+    ModelAndView news(@RequestParam int seen) {
+        return StoryController.news(work.totals().hashCode() != seen, "The list has changed.", "/desk");
+    }
+
+    private static List<Group> groups(List<Total> totals, Reader reader) {
+        return totals.stream()
+                .collect(Collectors.groupingBy(Total::cause, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(group -> new Group(
+                        group.getKey(),
+                        group.getValue().stream().mapToInt(Total::count).sum(),
+                        sums(group.getValue(), reader),
+                        form(group.getKey(), reader)))
+                .sorted(Comparator.comparingInt(Group::count).reversed())
+                .toList();
+    }
+
+    private static @Nullable String form(String cause, Reader reader) {
+        if (cause.equals(WorkList.HELD + Hold.APPROVAL.word())) {
+            return reader.has("approver") ? "/desk/approvals" : null;
+        }
+        return Batches.isOpenTo(cause, reader) ? "/desk/many?cause=" + cause : null;
+    }
+
+    private static String sums(List<Total> totals, Reader reader) {
+        return Words.sums(
+                totals.stream()
+                        .map(total -> new Money(total.minor().longValueExact(), total.currency()))
+                        .toList(),
+                reader);
+    }
+
+    private List<Alert> alerts(Reader reader) {
+        BacklogCounts.Backlog now = backlog.read();
+        List<Alert> alerts = new ArrayList<>();
+        new TreeMap<>(now.paused()).forEach((provider, paused) -> {
+            if (paused) {
+                alerts.add(new Alert("Sends to " + provider + " are paused", "its refunds wait", "/desk/providers"));
+            }
+        });
+        if (now.orphans() > 0) {
+            alerts.add(new Alert(
+                    Words.of("cause", Batches.ORPHANS),
+                    reader.count(now.orphans()) + " to explain",
+                    "/desk/many?cause=" + Batches.ORPHANS));
+        }
+        if (now.deadEvents() > 0) {
+            alerts.add(new Alert(
+                    Words.of("cause", Batches.EVENTS),
+                    reader.count(now.deadEvents()) + " to deliver again",
+                    "/desk/many?cause=" + Batches.EVENTS));
+        }
+        return alerts;
     }
 }

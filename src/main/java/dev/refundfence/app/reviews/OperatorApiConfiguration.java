@@ -1,11 +1,15 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.RateLimits;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.reviews.ReviewService.FourEyes;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.StrictQuery;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import io.github.bucket4j.TimeMeter;
@@ -50,6 +54,12 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             RefundsProperties properties, Reviews reviews, Resolutions resolutions, WorkflowWaker waker) {
         return new ReviewService(
                 reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waker);
+    }
+
+    @Bean
+    ProviderService providerService(
+            Providers providers, ProviderControls controls, ServerIdentity server, RateLimits rateLimits) {
+        return new ProviderService(providers, controls, server, rateLimits);
     }
 
     @Bean

@@ -2,20 +2,15 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.RateLimits;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
-import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
-import dev.refundfence.store.operations.ServerIdentity;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,17 +24,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(path = "/operator/v1/providers/{provider}", produces = MediaType.APPLICATION_JSON_VALUE)
 class ProvidersController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProvidersController.class);
-
     private final Providers providers;
-    private final ProviderControls controls;
-    private final ServerIdentity server;
+    private final ProviderService service;
     private final RateLimits rateLimits;
 
-    ProvidersController(Providers providers, ProviderControls controls, ServerIdentity server, RateLimits rateLimits) {
+    ProvidersController(Providers providers, ProviderService service, RateLimits rateLimits) {
         this.providers = providers;
-        this.controls = controls;
-        this.server = server;
+        this.service = service;
         this.rateLimits = rateLimits;
     }
 
@@ -55,23 +46,14 @@ class ProvidersController {
 
     @GetMapping
     String show(@PathVariable String provider) {
-        return toJson(known(provider));
+        return toJson(service.known(provider));
     }
 
     @PutMapping
     String change(@PathVariable String provider, HttpServletRequest request, Authentication operator) {
         ControlsBody body = RequestReader.readBody(request, ControlsBody.class);
         requireRole(operator, body);
-        known(provider);
-        ProviderControl.Change change = body.change();
-        ProviderControl.By by = new ProviderControl.By(operator.getName(), body.why());
-        if (body.isResume()) {
-            settleServer(provider, body, by);
-        }
-        ProviderControl changed = controls.change(provider, change, by);
-        rateLimits.apply(changed);
-        LOG.info("Controls of {} changed by {}: {}", provider, by.who(), changed);
-        return toJson(changed);
+        return toJson(service.change(provider, body, operator.getName()));
     }
 
     // A reviewer may pause. Anything that could allow more calls needs an approver.
@@ -81,34 +63,6 @@ class ProvidersController {
             throw new ProblemException(
                     OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets rate limits");
         }
-    }
-
-    // On a new server, begin-call refuses sends anyway. Adopting it confirms that an operator has checked what the
-    // failover lost.
-    private void settleServer(String provider, ControlsBody body, ProviderControl.By by) {
-        if (body.adoptsServer()) {
-            // A restore on the same server cannot be detected, so the operator must have paused sends first.
-            if (!server.isNew() && !controls.of(provider).sendsPaused()) {
-                throw StrictJson.invalid("new_database: sends go on, and the database is on the server that we know;"
-                        + " if an older state was restored, pause sends first");
-            }
-            LOG.warn("the database is adopted; {} refunds are looked up before they are sent", server.adopt(by));
-        } else if (server.isNew()) {
-            throw new ProblemException(
-                    OperatorProblem.DATABASE_CHANGED,
-                    "the database is on another server, which may lack what was committed last: resume with"
-                            + " new_database (--new-database) once that is settled");
-        }
-    }
-
-    // A provider that is no longer configured may still be paused, and must remain resumable.
-    private ProviderControl known(String provider) {
-        ProviderControl now = controls.of(provider);
-        if (providers.find(provider) == null && now.changedBy() == null) {
-            throw new ProblemException(
-                    RequestProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
-        }
-        return now;
     }
 
     private String toJson(ProviderControl now) {

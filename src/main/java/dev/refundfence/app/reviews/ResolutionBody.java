@@ -8,7 +8,7 @@ import dev.refundfence.store.review.Resolution;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a proposed resolution. The operator's name comes from the login, never from the body. */
-record ResolutionBody(
+public record ResolutionBody(
         @Nullable String resolution,
         @Nullable Long attempt,
         @Nullable String evidence,
@@ -75,7 +75,8 @@ record ResolutionBody(
         return new Proposal.Moved(providerRefundId, movedMinor, movedCurrency);
     }
 
-    static String text(String field, @Nullable String value) {
+    /** Returns an {@code evidence} or {@code reason}; throws a {@link ProblemException} if it is empty or too long. */
+    public static String text(String field, @Nullable String value) {
         if (value == null || value.isBlank()) {
             throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");
         }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Applies or proposes resolutions under the four-eyes rule, and wakes the workflow afterwards. Thread-safe. */
-final class ReviewService {
+public final class ReviewService {
 
     private final Reviews reviews;
     private final Resolutions resolutions;
@@ -43,14 +43,20 @@ final class ReviewService {
     }
 
     /** Returns this service without thresholds, because many small refunds add up to a large sum. */
-    ReviewService forBulk() {
+    public ReviewService forBulk() {
         return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waker);
     }
 
     /** {@code status}: {@code applied} or {@code awaiting_approval}. */
-    record Outcome(long id, String status) {}
+    public record Outcome(long id, String status) {}
 
-    Outcome resolve(RefundKey key, ResolutionBody body, String operator) {
+    /** Whether a second operator must approve this resolution for this amount in minor units. */
+    public boolean needsApproval(Resolution resolution, long minor, String currency) {
+        return fourEyes.areNeeded(resolution, minor, currency);
+    }
+
+    /** The caller checks the operator's role. Refusals are thrown as {@link ProblemException}. */
+    public Outcome resolve(RefundKey key, ResolutionBody body, String operator) {
         long attempt = body.seenAttempt();
         // Rejects an unknown resolution before the refund is read.
         body.wanted();
@@ -76,7 +82,7 @@ final class ReviewService {
     }
 
     /** {@code effect} is the effect on the money, as it was shown to the approver. */
-    Outcome approve(long id, String effect, String operator) {
+    public Outcome approve(long id, String effect, String operator) {
         List<ProposalSummary> found = reviews.proposals(List.of(id));
         if (found.isEmpty()) {
             return toOutcome(new NotFound());

@@ -26,6 +26,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
@@ -39,6 +40,9 @@ public final class BacklogCounts {
 
     /** Counting stops here: orphans grow without limit where other systems refund through the same account. */
     public static final int MOST_ORPHANS = 10_000;
+
+    /** How many refunds {@link #recentCalls} looks at. */
+    public static final int SAMPLED_REFUNDS = 5_000;
 
     private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
             .filter(state -> !state.isClosed())
@@ -113,6 +117,40 @@ public final class BacklogCounts {
      */
     static List<String> providers(DSLContext sql) {
         return sql.selectDistinct(REFUND_JOBS.PROVIDER).from(REFUND_JOBS).fetch(REFUND_JOBS.PROVIDER);
+    }
+
+    /**
+     * The calls to one provider.
+     *
+     * @param errors the calls of the last hour that did not reach it or got no usable answer
+     */
+    public record Calls(String provider, int lastMinute, int lastHour, int errors) {}
+
+    /**
+     * Counts recent calls, for the newest {@link #SAMPLED_REFUNDS} refunds only: an index by time would slow every
+     * call down. Providers without calls are missing.
+     */
+    public List<Calls> recentCalls() {
+        return transactions.read(sql -> {
+            Long newest = sql.select(DSL.max(REFUND_JOBS.ID))
+                    .from(REFUND_JOBS)
+                    .fetchSingle()
+                    .value1();
+            return sql.select(
+                            REFUND_JOBS.PROVIDER,
+                            DSL.count()
+                                    .filterWhere(
+                                            REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
+                            DSL.count(),
+                            DSL.count().filterWhere(REFUND_ATTEMPTS.HEARD.in("unknown", "not_sent")))
+                    .from(REFUND_ATTEMPTS)
+                    .straightJoin(REFUND_JOBS)
+                    .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
+                    .where(REFUND_ATTEMPTS.JOB_ID.gt(newest == null ? 0 : newest - SAMPLED_REFUNDS))
+                    .and(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofHours(-1))))
+                    .groupBy(REFUND_JOBS.PROVIDER)
+                    .fetch(Records.mapping(Calls::new));
+        });
     }
 
     private static List<Jobs> jobs(DSLContext sql) {

@@ -1,5 +1,7 @@
 package dev.refundfence.store.query;
 
+import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -18,6 +20,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,6 +122,37 @@ public final class RefundQueries {
             RefundJobsRecord refund = Jobs.find(sql, key);
             return refund == null ? null : details(sql, refund);
         });
+    }
+
+    /**
+     * What the desk shows beside a refund's {@link RefundDetails}.
+     *
+     * @param reason the caller's free text; null if none
+     * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
+     * @param handledBy who dealt with the refund's return; null, like the next two, if nobody has
+     */
+    public record Background(
+            @Nullable String reason,
+            @Nullable String providerPaymentId,
+            @Nullable String handledBy,
+            @Nullable String handledHow,
+            @Nullable Instant handledAt) {}
+
+    /** The background of a refund that is stored. */
+    public Background background(RefundKey key) {
+        return transactions.read(sql -> sql.select(
+                        REFUND_JOBS.REASON,
+                        PAYMENTS.PROVIDER_PAYMENT_ID,
+                        HANDLED_RETURNS.HANDLED_BY,
+                        HANDLED_RETURNS.REASON,
+                        HANDLED_RETURNS.AT)
+                .from(REFUND_JOBS)
+                .leftJoin(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .leftJoin(HANDLED_RETURNS)
+                .on(HANDLED_RETURNS.JOB_ID.eq(REFUND_JOBS.ID))
+                .where(Jobs.is(key))
+                .fetchSingle(Records.mapping(Background::new)));
     }
 
     /** The refund's request, for waking its workflow. */

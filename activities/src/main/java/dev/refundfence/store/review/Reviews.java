@@ -28,6 +28,7 @@ import org.jooq.Records;
 import org.jooq.Select;
 import org.jooq.SelectField;
 import org.jooq.SelectJoinStep;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,7 @@ public final class Reviews {
      * @param attempt its newest attempt, on which a resolution is fenced
      * @param since when the refund was last updated
      * @param ageSeconds the time since then, by the database's clock
-     * @param awaitingApproval the id of the newest unapplied proposal for this attempt; null if none
+     * @param awaitingApproval the id of the newest proposal for this attempt; null if there is none or it is applied
      */
     public record OpenReview(
             long id,
@@ -144,16 +145,21 @@ public final class Reviews {
         public static final String LATE_EVIDENCE_UNCONFIRMED = new VerifyDecision.GivenUp().word();
     }
 
+    /** All open reviews, with the columns of {@link OpenReview}. */
+    public static Table<?> table() {
+        return inReview()
+                .unionAll(succeededAfterFailed())
+                .unionAll(lastEndedAs(OpenReview.PAID_TWICE))
+                .unionAll(lastEndedAs(OpenReview.LATE_EVIDENCE_UNCONFIRMED))
+                .unionAll(listed(DSL.inline(OpenReview.PAID_BOTH_WAYS)).where(IS_PAID_BOTH_WAYS))
+                .unionAll(listed(DSL.inline(OpenReview.TRANSFER_UNAPPROVED)).where(HAS_UNAPPROVED_TRANSFER))
+                .asTable("reviews");
+    }
+
     /** A page of refunds that need an operator's attention, the oldest first. */
     public List<OpenReview> open(Page page) {
         return transactions.read(sql -> {
-            var reviews = inReview()
-                    .unionAll(succeededAfterFailed())
-                    .unionAll(lastEndedAs(OpenReview.PAID_TWICE))
-                    .unionAll(lastEndedAs(OpenReview.LATE_EVIDENCE_UNCONFIRMED))
-                    .unionAll(listed(DSL.inline(OpenReview.PAID_BOTH_WAYS)).where(IS_PAID_BOTH_WAYS))
-                    .unionAll(listed(DSL.inline(OpenReview.TRANSFER_UNAPPROVED)).where(HAS_UNAPPROVED_TRANSFER))
-                    .asTable("reviews");
+            var reviews = table();
             Field<Instant> since = reviews.field("updated_at", REFUND_JOBS.UPDATED_AT.getDataType());
             Field<Long> id = reviews.field("id", REFUND_JOBS.ID.getDataType());
             Condition wanted = DSL.and(
@@ -308,12 +314,14 @@ public final class Reviews {
                 .from(REFUND_JOBS);
     }
 
+    // Only the newest proposal can be approved.
     private static Field<Long> waiting() {
-        return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+        return DSL.field(DSL.select(DSL.when(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID))
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
                         .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                        .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNull()))
+                        .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                        .limit(DSL.inline(1)))
                 .as("awaiting_approval");
     }
 }

@@ -1,0 +1,199 @@
+package dev.refundfence.store.query;
+
+import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Reviews;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.OrderField;
+import org.jooq.Record11;
+import org.jooq.Records;
+import org.jooq.SelectJoinStep;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** The refunds that wait for a person: reviews, proposals, returns and holds. Thread-safe. */
+public final class WorkList {
+
+    /** The cause of a review whose proposal waits for a second operator. */
+    public static final String PROPOSED = "proposed";
+
+    /** The cause of a returned refund that nobody has dealt with. */
+    public static final String RETURNED = "returned";
+
+    /** The cause of a held refund is this and its hold: {@code held_disputed}. */
+    public static final String HELD = "held_";
+
+    private static final Field<String> CAUSE = DSL.field(DSL.name("cause"), String.class);
+    private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
+    private static final Field<Long> PROPOSAL = DSL.field(DSL.name("awaiting_approval"), Long.class);
+    private static final Field<Long> ID = column(REFUND_JOBS.ID);
+    private static final Field<String> SCOPE = column(REFUND_JOBS.SCOPE);
+    private static final Field<String> KEY = column(REFUND_JOBS.OPERATION_KEY);
+    private static final Field<String> PROVIDER = column(REFUND_JOBS.PROVIDER);
+    private static final Field<Long> AMOUNT = column(REFUND_JOBS.AMOUNT_MINOR);
+    private static final Field<String> CURRENCY = column(REFUND_JOBS.CURRENCY);
+    private static final Field<Long> ATTEMPT = column(REFUND_JOBS.ATTEMPT);
+    private static final Field<Instant> SINCE = column(REFUND_JOBS.UPDATED_AT);
+
+    private final Transactions transactions;
+
+    public WorkList(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * One refund on the list.
+     *
+     * @param since when the refund was last updated
+     * @param reason why it is on the list, such as a review reason
+     * @param proposal the id of the proposal that waits for approval; null if none
+     * @param cause {@link WorkList#PROPOSED} if there is a proposal, else the reason
+     */
+    public record Item(
+            long id,
+            String scope,
+            String operationKey,
+            String provider,
+            long amountMinor,
+            String currency,
+            long attempt,
+            Instant since,
+            String reason,
+            @Nullable Long proposal,
+            String cause) {}
+
+    /** The refunds of one cause in one currency. {@code minor}: their sum. */
+    public record Total(String cause, String currency, int count, BigDecimal minor) {}
+
+    /** The order of the list. Ties are broken by age. */
+    public enum Order {
+        /** The longest waiting first. */
+        AGE,
+        /** By currency, then the largest first: no exchange rate is known. */
+        MONEY,
+        CAUSE
+    }
+
+    /** A page of the list. {@code cause}: null for all. */
+    public List<Item> page(@Nullable String cause, Order order, int offset, int limit) {
+        List<OrderField<?>> fields = switch (order) {
+            case AGE -> List.of(SINCE, ID);
+            case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
+            case CAUSE -> List.of(CAUSE, SINCE, ID);
+        };
+        return transactions.read(sql -> items(sql)
+                .where(cause == null ? DSL.noCondition() : CAUSE.eq(cause))
+                .orderBy(fields)
+                .limit(limit)
+                .offset(offset)
+                .fetch(Records.mapping(Item::new)));
+    }
+
+    /** The refund's entry; null if it waits for nobody. */
+    public @Nullable Item find(RefundKey key) {
+        return transactions
+                .read(sql -> items(sql)
+                        .where(
+                                SCOPE.eq(key.scope().value()),
+                                KEY.eq(key.operationKey().value()))
+                        .limit(1)
+                        .fetchOptional(Records.mapping(Item::new)))
+                .orElse(null);
+    }
+
+    /** The whole list, summed by cause and currency. */
+    public List<Total> totals() {
+        return transactions.read(sql -> sql.select(CAUSE, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
+                .from(table())
+                .groupBy(CAUSE, CURRENCY)
+                .orderBy(CAUSE, CURRENCY)
+                .fetch(Records.mapping(Total::new)));
+    }
+
+    /** Takes these returned refunds off the list, and changes nothing else. Skips other ids. Returns how many it took. */
+    public int markHandled(List<Long> ids, String operator, String reason) {
+        return transactions.write(sql -> sql.insertInto(
+                        HANDLED_RETURNS,
+                        HANDLED_RETURNS.JOB_ID,
+                        HANDLED_RETURNS.HANDLED_BY,
+                        HANDLED_RETURNS.REASON,
+                        HANDLED_RETURNS.AT)
+                .select(DSL.select(REFUND_JOBS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.in(ids), isOpenReturn()))
+                .onDuplicateKeyIgnore()
+                .execute());
+    }
+
+    private static SelectJoinStep<
+                    Record11<Long, String, String, String, Long, String, Long, Instant, String, Long, String>>
+            items(DSLContext sql) {
+        return sql.select(ID, SCOPE, KEY, PROVIDER, AMOUNT, CURRENCY, ATTEMPT, SINCE, REASON, PROPOSAL, CAUSE)
+                .from(table());
+    }
+
+    private static Table<?> table() {
+        return DSL.select(
+                        ID,
+                        SCOPE,
+                        KEY,
+                        PROVIDER,
+                        AMOUNT,
+                        CURRENCY,
+                        ATTEMPT,
+                        SINCE,
+                        REASON,
+                        PROPOSAL,
+                        DSL.when(PROPOSAL.isNull(), REASON)
+                                .otherwise(DSL.inline(PROPOSED))
+                                .as(CAUSE))
+                .from(Reviews.table())
+                .unionAll(refunds(DSL.inline(RETURNED)).where(isOpenReturn()))
+                .unionAll(
+                        refunds(DSL.concat(DSL.inline(HELD), REFUND_JOBS.HOLD)).where(REFUND_JOBS.HOLD.isNotNull()))
+                .asTable("work");
+    }
+
+    private static SelectJoinStep<
+                    Record11<Long, String, String, String, Long, String, Long, Instant, String, Long, String>>
+            refunds(Field<String> cause) {
+        return DSL.select(
+                        ID,
+                        SCOPE,
+                        KEY,
+                        PROVIDER,
+                        AMOUNT,
+                        CURRENCY,
+                        ATTEMPT,
+                        SINCE,
+                        cause,
+                        DSL.inline((Long) null),
+                        cause)
+                .from(REFUND_JOBS);
+    }
+
+    private static Condition isOpenReturn() {
+        return REFUND_JOBS
+                .STATE
+                .eq(RefundState.RETURNED.word())
+                .and(REFUND_JOBS.FAILURE_CODE.isDistinctFrom(Resolution.PAID_ANOTHER_WAY.word()))
+                .andNotExists(DSL.selectOne().from(HANDLED_RETURNS).where(HANDLED_RETURNS.JOB_ID.eq(REFUND_JOBS.ID)));
+    }
+
+    /** Without its table's name, so that it can be selected from the union too. */
+    private static <T> Field<T> column(Field<T> field) {
+        return DSL.field(field.getUnqualifiedName(), field.getDataType());
+    }
+}

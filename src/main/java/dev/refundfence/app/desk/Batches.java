@@ -1,0 +1,205 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.query.WorkList.Item;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Reviews.ProposalSummary;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lists what can be decided together, by cause. Thread-safe. */
+@Component
+final class Batches {
+
+    static final String ORPHANS = "orphans";
+    static final String EVENTS = "events";
+
+    // Keeps the page under 150 KB.
+    private static final int MOST_ROWS = 100;
+
+    private final WorkList work;
+    private final Reviews reviews;
+    private final UndeliveredEvents events;
+
+    Batches(WorkList work, Reviews reviews, UndeliveredEvents events) {
+        this.work = work;
+        this.reviews = reviews;
+        this.events = events;
+    }
+
+    /**
+     * A form for many.
+     *
+     * @param action where it is sent
+     * @param choices empty unless resolutions are proposed
+     * @param effect what the button does, where there are no choices
+     */
+    record Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
+
+        public boolean needsReason() {
+            return !action.endsWith("/approve");
+        }
+
+        /** Of all rows, selected or not. */
+        public String sums(Reader reader) {
+            return Words.sums(
+                    rows.stream()
+                            .flatMap(row -> Stream.ofNullable(row.amount()))
+                            .toList(),
+                    reader);
+        }
+
+        public boolean isFull() {
+            return rows.size() == MOST_ROWS;
+        }
+    }
+
+    /**
+     * One checkbox.
+     *
+     * @param value what the form sends: it names what was seen; empty if the reader cannot decide this one
+     * @param link empty if it has no page
+     */
+    record Row(
+            String value,
+            String name,
+            String link,
+            String detail,
+            @Nullable Money amount,
+            Instant since) {}
+
+    /** Whether there is a form for this cause, and the reader's role may send it. */
+    static boolean isOpenTo(String cause, Reader reader) {
+        return switch (cause) {
+            case WorkList.PROPOSED -> reader.has("approver");
+            case WorkList.RETURNED, ORPHANS, EVENTS -> reader.has("reviewer") || reader.has("approver");
+            default -> reader.has("reviewer") && !together(cause).isEmpty();
+        };
+    }
+
+    Batch of(String cause, Reader reader) {
+        return switch (cause) {
+            case WorkList.PROPOSED ->
+                new Batch(
+                        "/desk/many/approve",
+                        "Approve the selected",
+                        proposals(reader),
+                        List.of(),
+                        "Each selected decision is applied at once, as its row says.");
+            case WorkList.RETURNED ->
+                new Batch(
+                        "/desk/many/clear/returned",
+                        "Mark as handled",
+                        items(cause).stream()
+                                .map(item -> row("" + item.id(), item, item.provider(), reader))
+                                .toList(),
+                        List.of(),
+                        "They leave the list. No money moves, and the books do not change.");
+            case ORPHANS ->
+                new Batch(
+                        "/desk/many/clear/orphans",
+                        "Dismiss the selected",
+                        orphans(),
+                        List.of(),
+                        "They leave the list. No money moves, and the books do not change.");
+            case EVENTS ->
+                new Batch(
+                        "/desk/many/clear/events",
+                        "Deliver again",
+                        events.dead(null, MOST_ROWS).stream()
+                                .map(event -> new Row(
+                                        event.eventId(),
+                                        event.operationKey(),
+                                        reader.link(event.scope(), event.operationKey()),
+                                        event.type(),
+                                        null,
+                                        event.happenedAt()))
+                                .toList(),
+                        List.of(),
+                        "The shop is told again. No money moves.");
+            default -> decisions(cause, reader);
+        };
+    }
+
+    /** Each of the others needs facts of its own. */
+    static List<Resolution> together(String cause) {
+        return Choice.offeredFor(cause).stream()
+                .filter(offer -> offer != Resolution.CONFIRM_SUCCEEDED && offer != Resolution.PAID_ANOTHER_WAY)
+                .toList();
+    }
+
+    private Batch decisions(String cause, Reader reader) {
+        if (together(cause).isEmpty()) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "these refunds cannot be decided together");
+        }
+        List<Row> rows = items(cause).stream()
+                .map(item -> row(
+                        item.scope() + "/" + item.operationKey() + "/" + item.attempt(), item, item.provider(), reader))
+                .toList();
+        List<Choice> choices = together(cause).stream()
+                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN))
+                .toList();
+        return new Batch("/desk/many/decide", "Decide the selected", rows, choices, "");
+    }
+
+    private List<Row> proposals(Reader reader) {
+        Map<Long, Item> items = new HashMap<>();
+        items(WorkList.PROPOSED).forEach(item -> items.put(item.proposal(), item));
+        List<Row> rows = new ArrayList<>();
+        for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
+            String value = proposal.proposedBy().equalsIgnoreCase(reader.name())
+                    ? ""
+                    : proposal.id() + "/" + proposal.effect();
+            String detail = "%s (%s%s). %s: %s · Evidence: %s"
+                    .formatted(
+                            Words.of("choice", proposal.resolution()),
+                            Words.effect(proposal.effect(), reader),
+                            proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
+                            proposal.proposedBy(),
+                            proposal.reason(),
+                            proposal.evidence());
+            rows.add(row(value, Objects.requireNonNull(items.get(proposal.id())), detail, reader));
+        }
+        return rows;
+    }
+
+    private List<Row> orphans() {
+        return reviews.orphans(0, MOST_ROWS).stream()
+                .map(orphan -> new Row(
+                        "" + orphan.id(),
+                        Objects.requireNonNullElse(orphan.providerRefundId(), "report " + orphan.id()),
+                        "",
+                        orphan.provider() + " · " + Objects.requireNonNullElse(orphan.statusWord(), orphan.kind()),
+                        orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())
+                                ? new Money(orphan.amountMinor(), orphan.currency())
+                                : null,
+                        orphan.heardAt()))
+                .toList();
+    }
+
+    private List<Item> items(String cause) {
+        return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
+    }
+
+    private static Row row(String value, Item item, String detail, Reader reader) {
+        return new Row(
+                value,
+                item.operationKey(),
+                reader.link(item.scope(), item.operationKey()),
+                detail,
+                new Money(item.amountMinor(), item.currency()),
+                item.since());
+    }
+}

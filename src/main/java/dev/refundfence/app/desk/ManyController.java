@@ -1,0 +1,234 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.reviews.ResolutionBody;
+import dev.refundfence.app.reviews.ReviewService;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Reviews;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Decides many of one cause. Each refund has its own transaction and fence, and a refusal does not stop the others. */
+@Controller
+class ManyController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ManyController.class);
+    private static final Pattern REFUND = Pattern.compile("([^/]+)/([^/]+)/(\\d{1,18})");
+    private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
+    private static final Pattern ID = Pattern.compile("\\d{1,18}");
+
+    private final Batches batches;
+    private final WorkList work;
+    private final Reviews reviews;
+    private final ReviewService service;
+    private final UndeliveredEvents events;
+
+    ManyController(Batches batches, WorkList work, Reviews reviews, ReviewService service, UndeliveredEvents events) {
+        this.batches = batches;
+        this.work = work;
+        this.reviews = reviews;
+        this.service = service.forBulk();
+        this.events = events;
+    }
+
+    /** What became of one refund. */
+    record Result(String scope, String key, boolean good, String text) {}
+
+    /** The form's fields. {@code selected}: the values of {@link Batches.Row}. */
+    record Form(String cause, List<String> selected, String resolution, String evidence, String reason) {
+
+        static Form of(String cause, MultiValueMap<String, String> fields) {
+            UnaryOperator<String> field = name ->
+                    Objects.requireNonNullElse(fields.getFirst(name), "").strip();
+            return new Form(
+                    cause,
+                    fields.getOrDefault("selected", List.of()),
+                    field.apply("resolution"),
+                    field.apply("evidence"),
+                    field.apply("reason"));
+        }
+
+        /** Checks every value before anything is stored. */
+        List<MatchResult> read(Pattern form) {
+            if (selected.isEmpty() || selected.size() > Reviews.LONGEST_PAGE) {
+                throw StrictJson.invalid("select at least one row, and at most " + Reviews.LONGEST_PAGE);
+            }
+            List<Matcher> values =
+                    selected.stream().distinct().map(form::matcher).toList();
+            if (!values.stream().allMatch(Matcher::matches)) {
+                throw StrictJson.invalid("the selection is damaged: select the rows again");
+            }
+            return List.copyOf(values);
+        }
+    }
+
+    @GetMapping("/desk/many")
+    ModelAndView form(
+            @RequestParam String cause,
+            @RequestParam(defaultValue = "true") boolean all,
+            @RequestParam(defaultValue = "") String only,
+            Reader reader) {
+        return page(new Form(cause, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
+    }
+
+    @PostMapping("/desk/many/decide")
+    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
+        Form form = Form.of(cause, fields);
+        return orAgain(form, reader, () -> {
+            List<MatchResult> refunds = form.read(REFUND);
+            if (Batches.together(cause).stream().noneMatch(offer -> offer.word().equals(form.resolution()))) {
+                throw StrictJson.invalid("choose what should happen");
+            }
+            ResolutionBody.text("evidence", form.evidence());
+            ResolutionBody.text("reason", form.reason());
+            return results(refunds.stream()
+                    .map(refund -> decideOne(refund, form, reader))
+                    .toList());
+        });
+    }
+
+    private Result decideOne(MatchResult refund, Form form, Reader reader) {
+        return result(refund.group(1), refund.group(2), reader, () -> {
+            RefundKey key = Stories.key(refund.group(1), refund.group(2));
+            // A colleague's proposal changes the cause, but not the attempt.
+            WorkList.Item now = work.find(key);
+            if (now == null || !now.cause().equals(form.cause())) {
+                throw StrictJson.invalid("it was decided or has changed after you opened the list");
+            }
+            return service.resolve(
+                    key,
+                    new ResolutionBody(
+                            form.resolution(),
+                            Long.parseLong(refund.group(3)),
+                            form.evidence(),
+                            form.reason(),
+                            null,
+                            null,
+                            null),
+                    reader.name());
+        });
+    }
+
+    @PostMapping("/desk/many/approve")
+    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, Reader reader) {
+        Form form = Form.of(WorkList.PROPOSED, fields);
+        return orAgain(form, reader, () -> {
+            Map<Long, String> effects = new HashMap<>();
+            form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
+            return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
+                    .map(proposal -> result(
+                            proposal.scope(),
+                            proposal.operationKey(),
+                            reader,
+                            () -> service.approve(
+                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name())))
+                    .toList());
+        });
+    }
+
+    @PostMapping("/desk/many/clear/{cause:returned|orphans|events}")
+    ModelAndView clear(
+            @PathVariable String cause,
+            @RequestParam MultiValueMap<String, String> fields,
+            Reader reader,
+            RedirectAttributes redirect) {
+        Form form = Form.of(cause, fields);
+        return orAgain(form, reader, () -> {
+            String reason = ResolutionBody.text("reason", form.reason());
+            int done = switch (cause) {
+                case WorkList.RETURNED -> work.markHandled(ids(form), reader.name(), reason);
+                case Batches.ORPHANS -> reviews.dismissOrphans(ids(form), reader.name(), reason);
+                default ->
+                    events.redrive(
+                            form.read(Pattern.compile(".{1,64}")).stream()
+                                    .map(MatchResult::group)
+                                    .toList(),
+                            reader.name(),
+                            reason);
+            };
+            LOG.info("{} of {} were cleared by {}", done, cause, reader.name());
+            int skipped = form.selected().size() - done;
+            Notice.done(
+                    redirect, done + " done." + (skipped == 0 ? "" : " " + skipped + " had already left the list."));
+            return new ModelAndView("redirect:/desk");
+        });
+    }
+
+    private static List<Long> ids(Form form) {
+        return form.read(ID).stream().map(id -> Long.valueOf(id.group())).toList();
+    }
+
+    private static Result result(String scope, String key, Reader reader, Supplier<ReviewService.Outcome> decision) {
+        try {
+            ReviewService.Outcome outcome = decision.get();
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
+            return new Result(
+                    scope, key, true, outcome.status().equals("applied") ? "Applied." : "Waits for a second person.");
+        } catch (ProblemException refused) {
+            return new Result(scope, key, false, Words.refusal(refused, reader));
+        }
+    }
+
+    private static ModelAndView results(List<Result> results) {
+        long refused = results.stream().filter(result -> !result.good()).count();
+        String text = (results.size() - refused) + " of " + results.size() + " saved."
+                + (refused == 0 ? "" : " The others are unchanged, and listed first.");
+        return new ModelAndView(
+                "many-results",
+                Map.of(
+                        "results",
+                        results.stream()
+                                .sorted(Comparator.comparing(Result::good))
+                                .toList(),
+                        Notice.ATTRIBUTE,
+                        new Notice(refused == 0, text)));
+    }
+
+    /** Shows the form again, as it was filled in, if it is refused as a whole. */
+    private ModelAndView orAgain(Form form, Reader reader, Supplier<ModelAndView> action) {
+        try {
+            return action.get();
+        } catch (ProblemException refused) {
+            ModelAndView page = page(form, reader).addObject("all", false);
+            page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
+            return page.addObject(
+                    Notice.ATTRIBUTE, Notice.refusal("Nothing was saved. " + Words.refusal(refused, reader)));
+        }
+    }
+
+    private ModelAndView page(Form form, Reader reader) {
+        return new ModelAndView(
+                "many",
+                Map.of(
+                        "heading",
+                        Words.of("cause", form.cause()),
+                        "form",
+                        form,
+                        "batch",
+                        batches.of(form.cause(), reader),
+                        "allowed",
+                        Batches.isOpenTo(form.cause(), reader)));
+    }
+}

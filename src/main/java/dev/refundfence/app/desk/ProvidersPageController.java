@@ -1,0 +1,147 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RateLimits;
+import dev.refundfence.app.reviews.ProviderService;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.operations.BacklogCounts.Backlog;
+import dev.refundfence.store.operations.BacklogCounts.Calls;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** How each provider is doing, and pausing or resuming its sends. */
+@Controller
+class ProvidersPageController {
+
+    private final Providers providers;
+    private final ProviderControls controls;
+    private final ProviderService service;
+    private final RateLimits rateLimits;
+    private final BacklogCounts backlog;
+
+    ProvidersPageController(
+            Providers providers,
+            ProviderControls controls,
+            ProviderService service,
+            RateLimits rateLimits,
+            BacklogCounts backlog) {
+        this.providers = providers;
+        this.controls = controls;
+        this.service = service;
+        this.rateLimits = rateLimits;
+        this.backlog = backlog;
+    }
+
+    /**
+     * One provider.
+     *
+     * @param limit in calls per second; null if it is not configured here
+     * @param onTheirWay its open refunds that need no person
+     * @param oldest how long ago the first of these was accepted
+     */
+    record Card(
+            ProviderControl control,
+            @Nullable Double limit,
+            Calls calls,
+            long onTheirWay,
+            Duration oldest,
+            long inReview) {
+
+        public String errorRate() {
+            return calls.lastHour() == 0
+                    ? "–"
+                    : String.format(Locale.UK, "%.1f%%", 100.0 * calls.errors() / calls.lastHour());
+        }
+
+        public String limitText() {
+            return limit == null
+                    ? "Not configured here"
+                    : "Limit: " + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString() + " a second";
+        }
+    }
+
+    @GetMapping("/desk/providers")
+    String show(Model model) {
+        Backlog now = backlog.read();
+        List<Calls> calls = backlog.recentCalls();
+        Set<String> names = new TreeSet<>(providers.names());
+        names.addAll(now.paused().keySet());
+        model.addAttribute(
+                "cards", names.stream().map(name -> card(name, now, calls)).toList());
+        model.addAttribute("sample", BacklogCounts.SAMPLED_REFUNDS);
+        return "providers";
+    }
+
+    private Card card(String name, Backlog now, List<Calls> calls) {
+        ProviderControl control = controls.of(name);
+        Map<Boolean, List<Backlog.Jobs>> byReview = now.jobs().stream()
+                .filter(jobs -> jobs.provider().equals(name))
+                .collect(Collectors.groupingBy(jobs -> jobs.state() == RefundState.MANUAL_REVIEW));
+        List<Backlog.Jobs> open = byReview.getOrDefault(false, List.of());
+        return new Card(
+                control,
+                rateLimits.of(control),
+                calls.stream()
+                        .filter(counted -> counted.provider().equals(name))
+                        .findFirst()
+                        .orElse(new Calls(name, 0, 0, 0)),
+                open.stream().mapToLong(Backlog.Jobs::count).sum(),
+                open.stream()
+                        .map(Backlog.Jobs::oldest)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO),
+                byReview.getOrDefault(true, List.of()).stream()
+                        .mapToLong(Backlog.Jobs::count)
+                        .sum());
+    }
+
+    @PostMapping("/desk/providers/pause")
+    String pause(
+            @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
+        return change(provider, true, reason, reader, redirect);
+    }
+
+    /** {@code seen}: when the pause that the page showed began. */
+    @PostMapping("/desk/providers/resume")
+    String resume(
+            @RequestParam String provider,
+            @RequestParam String reason,
+            @RequestParam Instant seen,
+            Reader reader,
+            RedirectAttributes redirect) {
+        if (!seen.equals(controls.of(provider).changedAt())) {
+            Notice.refused(redirect, "Nothing was changed. Sends were paused or resumed after you opened the page.");
+            return "redirect:/desk/providers";
+        }
+        return change(provider, false, reason, reader, redirect);
+    }
+
+    private String change(String provider, boolean paused, String reason, Reader reader, RedirectAttributes redirect) {
+        try {
+            service.setPaused(provider, paused, reason, reader.name());
+            Notice.done(redirect, "Sends to " + provider + (paused ? " are paused." : " have resumed."));
+        } catch (ProblemException refused) {
+            Notice.refused(redirect, "Nothing was changed. " + Words.refusal(refused, reader));
+        }
+        return "redirect:/desk/providers";
+    }
+}

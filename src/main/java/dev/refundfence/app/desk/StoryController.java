@@ -1,0 +1,100 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.store.query.RefundDetails.Resolved;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/** One refund's page. */
+@Controller
+class StoryController {
+
+    private final Stories stories;
+    private final RefundsProperties properties;
+    private final String namespace;
+
+    StoryController(
+            Stories stories, RefundsProperties properties, @Value("${spring.temporal.namespace}") String namespace) {
+        this.stories = stories;
+        this.properties = properties;
+        this.namespace = namespace;
+    }
+
+    /** Events after {@code seen} are marked as new. */
+    @GetMapping("/desk/refund")
+    String show(
+            @RequestParam String scope,
+            @RequestParam String key,
+            @RequestParam @Nullable Instant seen,
+            Reader reader,
+            Model model) {
+        Story story = stories.read(scope, key, reader);
+        model.addAttribute("story", story)
+                .addAttribute("summary", Summary.of(story, reader))
+                .addAttribute("changes", seen == null ? List.of() : story.after(seen))
+                .addAttribute("dashboard", dashboard(story))
+                .addAttribute("workflow", workflow(Stories.key(scope, key)))
+                .addAttribute("poll", poll(story));
+        Resolved proposal = story.proposal();
+        if (proposal != null) {
+            model.addAttribute("effect", Words.effect(proposal.effect(), reader));
+            model.addAttribute(
+                    "proposed",
+                    Choice.of(
+                            Resolution.of(proposal.resolution()),
+                            reader.money(
+                                    story.refund().amountMinor(), story.refund().currency()),
+                            true));
+        }
+        return "refund";
+    }
+
+    static String poll(Story story) {
+        return "/desk/refund/news" + story.query() + "&seen=" + story.seen();
+    }
+
+    @GetMapping("/desk/refund/news")
+    ModelAndView news(@RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, Reader reader) {
+        boolean changed = !stories.read(scope, key, reader).after(seen).isEmpty();
+        return news(changed, "This refund has changed.", reader.link(scope, key) + "&seen=" + seen);
+    }
+
+    /** The answer to a page's polling. It is the last one if the page is out of date. */
+    static ModelAndView news(boolean changed, String text, String link) {
+        return new ModelAndView(
+                "parts :: news",
+                Map.of("text", text, "link", link),
+                HttpStatusCode.valueOf(changed ? DeskSecurity.STOP_POLLING : 204));
+    }
+
+    private @Nullable String workflow(RefundKey key) {
+        String ui = properties.desk().temporalUi().replaceFirst("/$", "");
+        return ui.isEmpty()
+                ? null
+                : ui + "/namespaces/" + Reader.encode(namespace) + "/workflows/" + Reader.encode(WorkflowIds.of(key));
+    }
+
+    private @Nullable String dashboard(Story story) {
+        String name = story.refund().provider();
+        RefundsProperties.Provider provider = properties.providers().get(name);
+        String address = properties.desk().dashboards().get(name);
+        if (address == null && provider != null && provider.type().equals("stripe")) {
+            boolean isTest = String.valueOf(provider.apiKey()).contains("_test_");
+            address = "https://dashboard.stripe.com" + (isTest ? "/test" : "") + "/payments/{payment}";
+        }
+        String payment = story.background().providerPaymentId();
+        return address == null || payment == null ? null : address.replace("{payment}", Reader.encode(payment));
+    }
+}

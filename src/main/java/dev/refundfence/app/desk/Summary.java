@@ -1,0 +1,110 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.query.WorkList.Item;
+import java.time.Instant;
+import java.util.Objects;
+
+/** A refund in three parts that support can read to a customer. It must never claim more than the evidence shows. */
+record Summary(String known, String unknown, String next) {
+
+    private static final String NOTHING_OPEN = "Nothing is in doubt.";
+    private static final String WHETHER_PAID = "Whether the money has been paid.";
+
+    static Summary of(Story story, Reader reader) {
+        Refund refund = story.refund();
+        String amount = "The refund of " + reader.money(refund.amountMinor(), refund.currency());
+        String closed = reader.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
+                .replace(' ', '\u00a0');
+        Item work = story.work();
+        if (work != null && story.isHeld()) {
+            return new Summary(
+                    Words.of("about", work.reason()),
+                    "Whether and when it will be sent.",
+                    Words.of("next", work.reason()));
+        }
+        if (work != null && !work.reason().equals(WorkList.RETURNED)) {
+            return waitingForPerson(story, work);
+        }
+        if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
+            return new Summary(
+                    amount + " was paid in another way, not to the original payment method.",
+                    "When it shows on the customer's account.",
+                    "Nothing more is needed from us.");
+        }
+        return switch (RefundState.of(refund.state())) {
+            case SUCCEEDED -> refunded(refund, closed, reader);
+            case FAILED ->
+                new Summary(
+                        amount + " was not made: " + Words.of("failure", String.valueOf(refund.failureCode())) + ".",
+                        NOTHING_OPEN,
+                        "It is not tried again. If the money is still owed, a new refund is needed.");
+            case RETURNED ->
+                new Summary(
+                        Words.of("about", WorkList.RETURNED),
+                        "Whether the card or account can still receive money.",
+                        "It is not sent again. If the money is still owed, we need a new refund or another way to pay.");
+            case CANCELLED ->
+                new Summary(amount + " was cancelled on " + closed + ", before it was sent.", NOTHING_OPEN, "Nothing.");
+            case READY, RUNNING, MANUAL_REVIEW -> onItsWay(story, amount, reader);
+        };
+    }
+
+    private static Summary refunded(Refund refund, String closed, Reader reader) {
+        String paid = reader.money(
+                Objects.requireNonNullElse(refund.movedMinor(), refund.amountMinor()),
+                Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
+        String known = paid + " was refunded to the original payment method, as confirmed on " + closed + ".";
+        String unknown = "When it shows on the customer's statement. For a card, that can take ten working days.";
+        String next = "Nothing more is needed from us.";
+        return refund.bankReference() == null
+                ? new Summary(known, unknown + " The provider has not given us a bank reference.", next)
+                : new Summary(
+                        known,
+                        unknown,
+                        next + " The customer's bank can trace it by the reference " + refund.bankReference() + ".");
+    }
+
+    private static Summary waitingForPerson(Story story, Item work) {
+        boolean closed = RefundState.of(story.refund().state()).isClosed();
+        return new Summary(
+                Words.of("about", work.reason()),
+                closed || mayBePaid(story)
+                        ? "What the customer has received, if anything."
+                        : "When it will be sent. No money has been paid so far.",
+                work.proposal() == null
+                        ? "One of us checks it and decides. Nothing is sent until then."
+                        : "We have decided what to do, and a second person must approve it.");
+    }
+
+    private static Summary onItsWay(Story story, String amount, Reader reader) {
+        Refund refund = story.refund();
+        Instant due = refund.nextRunAt();
+        String when = due == null || !due.isAfter(reader.now()) ? "as soon as possible" : "on " + reader.time(due);
+        String next = !refund.nextAction().equals("send")
+                ? "We ask the provider about it " + when + "."
+                : story.isPaused()
+                        ? "Refunds through this provider are paused. It is sent when they resume."
+                        : "We send it " + when + ".";
+        if (!mayBePaid(story)) {
+            return new Summary(
+                    amount + " is accepted. It has not been paid yet.", "When the provider will pay it.", next);
+        }
+        return refund.providerRefundId() == null
+                ? new Summary(amount + " was sent to the provider. We have no clear answer yet.", WHETHER_PAID, next)
+                : new Summary(
+                        amount + " has reached the provider, which has not confirmed it yet.", WHETHER_PAID, next);
+    }
+
+    /** False only if the provider certainly carried out no send, and has reported no refund. */
+    private static boolean mayBePaid(Story story) {
+        return story.details().claims().stream()
+                        .filter(claim -> claim.kind().equals("send") && claim.calledAt() != null)
+                        .anyMatch(claim -> !"not_sent".equals(claim.heard()) && !"declined".equals(claim.heard()))
+                || story.details().evidence().stream()
+                        .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
+    }
+}

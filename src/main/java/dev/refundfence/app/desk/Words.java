@@ -1,0 +1,67 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.Money;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ResourceBundle;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Plain words for stored codes, from {@code desk/words.properties}. Templates call it as {@code @words}. */
+@Component("words")
+final class Words {
+
+    private static final ResourceBundle WORDS = ResourceBundle.getBundle("desk.words", Locale.ROOT);
+
+    /** A code without words, such as a provider's own, is shown with spaces for its underscores. */
+    static String of(String kind, String code) {
+        return WORDS.containsKey(kind + "." + code) ? WORDS.getString(kind + "." + code) : code.replace('_', ' ');
+    }
+
+    static String refusal(ProblemException refused, Reader reader) {
+        String key = "refusal." + refused.problem().code();
+        Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
+        return WORDS.containsKey(key)
+                ? WORDS.getString(key).replace("%s", reader.age(wait.plusSeconds(1)))
+                : ErrorPages.sentence(refused.problem().detail());
+    }
+
+    /** {@code €45.00 + US$10.00}. */
+    static String sums(List<Money> amounts, Reader reader) {
+        Map<String, Long> sums = new TreeMap<>();
+        amounts.forEach(amount -> sums.merge(amount.currency(), amount.minor(), Math::addExact));
+        return sums.entrySet().stream()
+                .map(sum -> reader.money(sum.getValue(), sum.getKey()))
+                .collect(Collectors.joining(" + "));
+    }
+
+    /** A proposal's effect with the amount in its currency's form: {@code book €15.00} for {@code book 15.00 EUR}. */
+    static String effect(String effect, Reader reader) {
+        String[] words = effect.split(" ", -1);
+        return words.length != 3
+                ? effect
+                : words[0] + " " + reader.money(Long.parseLong(words[1].replace(".", "")), words[2]);
+    }
+
+    public String cause(String cause) {
+        return of("cause", cause);
+    }
+
+    /** What to do next, in one word. */
+    public String step(String cause) {
+        return WORDS.containsKey("step." + cause) ? of("step", cause) : "Decide";
+    }
+
+    public String advice(String cause) {
+        return of("advice", cause);
+    }
+
+    public String choice(String resolution) {
+        return of("choice", resolution);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.app.reviews.ResolutionBody;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.store.review.Resolution;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The desk's words and formats. */
+class WordsTest {
+
+    private static final Reader READER = new Reader("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
+
+    @Test
+    void every_review_reason_and_resolution_has_its_words() {
+        Set<String> keys = ResourceBundle.getBundle("desk.words", Locale.ROOT).keySet();
+
+        for (ReviewReason reason : ReviewReason.values()) {
+            assertThat(keys).contains("cause." + reason.word(), "about." + reason.word(), "advice." + reason.word());
+        }
+        for (Resolution resolution : Resolution.values()) {
+            assertThat(keys)
+                    .contains(
+                            "choice." + resolution.word(), "money." + resolution.word(), "books." + resolution.word());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"EUR|€1,234.56", "JPY|JP¥123,456", "KWD|KWD\u00a0123.456", "USD|US$1,234.56"})
+    void an_amount_has_the_sign_and_the_decimals_of_its_currency(String currency, String shown) {
+        assertThat(READER.money(123_456, currency)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, '', 1500", "15.5, '', 1550", "15, JPY, 15", "0.001, KWD, 1"})
+    void a_typed_amount_is_in_major_units(String amount, String currency, long minor) {
+        assertThat(paid(amount, currency).movedMinor()).isEqualTo(minor);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'1,500', ''", "1.500, ''", "0.00, ''", "-1, ''", "1e3, ''", "'', ''", "1.5, JPY", "15, EURO"})
+    void an_unclear_amount_is_refused(String amount, String currency) {
+        assertThatThrownBy(() -> paid(amount, currency)).isInstanceOf(ProblemException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "//evil.example",
+                "https://evil.example/desk",
+                "/desk/../v1",
+                "/desk@evil.example",
+                "/desk?a={b}",
+                "/desk?a=\r\nb"
+            })
+    void a_login_leads_to_no_other_site(String next) {
+        assertThat(LoginController.ownPage(next)).isEqualTo("/desk");
+    }
+
+    private static ResolutionBody paid(String amount, String currency) {
+        return new DecideController.Form("confirm_succeeded", "e", "r", amount, currency, "re_1").body(1, "EUR");
+    }
+}

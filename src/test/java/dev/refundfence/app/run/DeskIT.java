@@ -1,0 +1,236 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.run.DeskScene.decide;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.refund.Money;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The desk's pages and decisions in a real browser, by keyboard only. Bob's browser has no JavaScript. */
+@Tag("service")
+@Tag("shared-stack")
+class DeskIT {
+
+    private static final Money AMOUNT = new Money(1500, "EUR");
+    private static final String SAVE = "Save the decision";
+    private static final String SCRIPT = "\"><img src=x onerror=alert(1)><script>alert([[${7*7}]])</script>";
+
+    private static DeskScene scene;
+    private static DeskBrowser ann;
+    private static DeskBrowser bob;
+
+    @BeforeAll
+    static void start() {
+        DeskBrowser.assumeInstalled();
+        scene = new DeskScene("desk-shop");
+        ann = scene.ann();
+        bob = scene.bob();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (scene != null) {
+            assertThat(scene.shop.differences()).isEmpty();
+            ann.close();
+            bob.close();
+            scene.close();
+        }
+    }
+
+    @Test
+    void two_people_book_what_was_paid_and_text_from_outside_stays_text() {
+        scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
+        ann.open("/desk").assertAccessible().follow("desk-paid");
+        assertThat(ann.text())
+                .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
+                .doesNotContain("No money has been paid");
+
+        ann.follow("Decide")
+                .choose("It was paid")
+                .type("Provider's refund id", "re_desk")
+                .type("Amount paid", "15,00")
+                .type("Evidence", SCRIPT)
+                .type("Reason", SCRIPT)
+                .press(SAVE)
+                .assertAccessible();
+        assertThat(ann.text()).contains("Nothing was saved. Enter the amount paid like 1234.50");
+        assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo(SCRIPT);
+        ann.type("Amount paid", "15").press(SAVE).assertAccessible();
+        assertThat(ann.text()).contains("Nothing happens until a second person").doesNotContain("Approve:");
+        assertThat(ann.page.locator("main img, main script").count()).isZero();
+
+        assertThat(bob.open(scene.page("refund", "desk-paid"))
+                        .press("Approve: book €15.00")
+                        .text())
+                .contains("approved and applied", "€15.00 was refunded", "second-operator approved");
+        assertThat(scene.shop.booked("desk-paid")).isEqualTo("1500, reserved 0");
+    }
+
+    @Test
+    void of_two_operators_on_one_refund_the_later_is_shown_what_changed() {
+        scene.lowBalance("desk-both", AMOUNT);
+        ann.open(scene.page("decide", "desk-both"));
+        assertThat(ann.text()).contains("Sends €15.00 to the customer", "Frees €15.00");
+        decide(bob.open(scene.page("decide", "desk-both")), "It was not paid", SAVE);
+
+        assertThat(decide(ann, "Send it again", SAVE))
+                .contains(
+                        "Nothing was saved. The refund changed",
+                        "What changed",
+                        "Your decision replaces what second-operator proposed");
+        assertThat(ann.page.locator(".callout .timeline").innerText())
+                .contains("second-operator proposed “It was not paid")
+                .doesNotContain("We sent");
+        assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo("ticket 4711");
+
+        ann.open(scene.page("refund", "desk-both")).press("Approve: release €15.00");
+        assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
+        assertThat(scene.moved("desk-both")).isEmpty();
+
+        decide(ann.follow("Record a payment by another way"), "We paid it another way", SAVE);
+        assertThat(bob.open(scene.page("refund", "desk-both"))
+                        .press("Approve: close €15.00")
+                        .text())
+                .contains("Paid another way", "was given back another way")
+                .doesNotContain("Ask for a new refund");
+    }
+
+    @Test
+    void an_approval_from_a_stale_tab_approves_nothing() {
+        scene.lowBalance("desk-stale", AMOUNT);
+        decide(bob.open(scene.page("decide", "desk-stale")), "It was not paid", SAVE);
+        ann.open(scene.page("refund", "desk-stale"));
+        decide(bob.follow("Propose something else"), "Send it again", SAVE);
+
+        assertThat(ann.press("Approve: release").text())
+                .contains("this approval changed nothing", "What changed", "Approve: send €15.00");
+        assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
+
+        ann.press("Approve: send");
+        scene.shop.awaitState("desk-stale", "succeeded");
+        assertThat(scene.moved("desk-stale")).containsExactly(1500L);
+    }
+
+    @Test
+    void many_are_decided_together_and_one_that_changed_is_left_alone() {
+        List.of("desk-many-1", "desk-many-2").forEach(key -> scene.lowBalance(key, AMOUNT));
+        bob.open("/desk")
+                .follow("Decide together for “Our balance is too low")
+                .follow("none")
+                .toggle("desk-many-1")
+                .toggle("desk-many-2");
+        decide(ann.open(scene.page("decide", "desk-many-2")), "It was not paid", SAVE);
+
+        assertThat(decide(bob, "Send it again", "Decide the selected"))
+                .contains("1 of 2 saved", "desk-many-2 Not saved It was decided");
+
+        ann.open("/desk/many?cause=proposed&all=false").assertAccessible();
+        assertThat(ann.page.getByLabel("desk-many-2").count())
+                .as("her own proposal")
+                .isZero();
+        assertThat(ann.toggle("desk-many-1").press("Approve the selected").text())
+                .contains("1 of 1 saved");
+        scene.shop.awaitState("desk-many-1", "succeeded");
+        assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
+        assertThat(scene.moved("desk-many-2")).isEmpty();
+    }
+
+    @Test
+    void a_paused_provider_is_an_alert_and_its_refunds_say_why_they_wait() {
+        try {
+            bob.open("/desk")
+                    .follow("Providers")
+                    .type("Reason to pause stripe", "their outage")
+                    .press("Pause stripe");
+            scene.ask("desk-paused", AMOUNT, "too small");
+            assertThat(bob.open(scene.page("refund", "desk-paused")).text())
+                    .contains("It has not been paid yet", "are paused");
+
+            ann.open("/desk").follow("Sends to stripe are paused").assertAccessible();
+            assertThat(ann.text()).contains("second-operator", "their outage", "On their way 1");
+            assertThat(ann.type("Reason to resume stripe", "it is over")
+                            .press("Resume stripe")
+                            .text())
+                    .contains("have resumed");
+            scene.shop.awaitState("desk-paused", "succeeded");
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+    }
+
+    @Test
+    void a_refund_that_a_dispute_holds_is_listed_and_says_so() {
+        scene.shop.allowSendsTo("stripe", false);
+        try {
+            scene.ask("desk-held", AMOUNT, "never came");
+            scene.dispute("desk-held", true);
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+
+        assertThat(bob.open("/desk").follow("desk-held").text())
+                .contains("€15.00 Held", "so we hold the refund")
+                .doesNotContain("Decide");
+
+        scene.dispute("desk-held", false);
+        scene.shop.awaitState("desk-held", "succeeded");
+    }
+
+    @Test
+    void a_form_of_a_session_that_ended_saves_nothing_and_the_login_leads_back() {
+        scene.wrongAmount("desk-ended", AMOUNT, "late");
+        bob.open(scene.page("decide", "desk-ended"));
+        scene.sql()
+                .sql(
+                        "UPDATE desk_sessions SET last_used_at = last_used_at - INTERVAL 61 MINUTE WHERE operator = 'second-operator'")
+                .update();
+
+        assertThat(decide(bob, "Ask the provider again", SAVE))
+                .contains("Your session had ended, so nothing was saved");
+        assertThat(scene.shop.state("desk-ended")).isEqualTo("manual_review");
+
+        assertThat(decide(bob.enter(scene.stack.operators().second()), "Ask the provider again", SAVE))
+                .contains("Your decision is applied");
+        scene.shop.awaitState("desk-ended", "succeeded");
+    }
+
+    @Test
+    void a_viewer_sees_no_button_and_a_forged_form_is_refused() {
+        scene.lowBalance("desk-viewed", AMOUNT);
+        try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
+            viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
+            assertThat(viewer.text())
+                    .contains("Our balance is too low", "No money has been paid")
+                    .doesNotContain("Decide");
+            String token = viewer.page.locator("[name=_csrf]").first().inputValue();
+
+            for (String form : List.of(
+                    "decide",
+                    "approve",
+                    "many/decide",
+                    "many/approve",
+                    "many/clear/returned",
+                    "providers/pause",
+                    "providers/resume")) {
+                APIResponse answer = viewer.page
+                        .request()
+                        .post(
+                                scene.stack.applicationUrl() + "/desk/" + form,
+                                RequestOptions.create()
+                                        .setForm(FormData.create().set("_csrf", token)));
+                assertThat(answer.status() + answer.text())
+                        .as(form)
+                        .startsWith("403")
+                        .contains("Your role does not allow this");
+            }
+            assertThat(viewer.open(scene.page("refund", "guessed")).text()).contains("There is no such refund");
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.workflow.contract.Acceptance;
+import dev.refundfence.workflow.contract.RefundOrder;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Makes refunds at the shared stack's Stripe that wait for a person. The payment of {@code key} is {@code pay-<key>}. */
+final class DeskScene implements AutoCloseable {
+
+    static final String ARN = "74240615348001234567890";
+
+    final Stack stack = SharedStack.STACK;
+    final StandInStripe stripe = SharedStack.STRIPE;
+    final Shop shop;
+    private final String scope;
+
+    DeskScene(String scope) {
+        this.scope = scope;
+        this.shop = Shop.at(stack, scope);
+    }
+
+    DeskBrowser ann() {
+        return DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
+    }
+
+    /** Without JavaScript. */
+    DeskBrowser bob() {
+        return DeskBrowser.withoutJavaScript(stack.applicationUrl())
+                .logIn(stack.operators().second());
+    }
+
+    String page(String name, String key) {
+        return "/desk/" + name + "?scope=" + scope + "&key=" + key;
+    }
+
+    static String atStripe(String key) {
+        return "pi_" + key.replace("-", "");
+    }
+
+    List<Long> moved(String key) {
+        return stripe.moved(atStripe(key));
+    }
+
+    void ask(String key, Money amount, String reason) {
+        stripe.capture(atStripe(key), amount.minor() * 2, amount.currency().toLowerCase(Locale.ROOT));
+        shop.register(
+                "pay-" + key,
+                new Payment.At("stripe", StripeAccount.NAME, atStripe(key)),
+                new Money(amount.minor() * 2, amount.currency()));
+        assertThat(shop.refunds()
+                        .request(new RefundOrder(
+                                scope, key, "pay-" + key, amount.minor(), amount.currency(), reason, null, null)))
+                .isEqualTo(new Acceptance.Accepted());
+    }
+
+    /** Paid as ordered, but the answer names one minor unit more. */
+    void wrongAmount(String key, Money amount, String reason) {
+        stripe.injectFaults(atStripe(key), StandInStripe.Fault.WRONG_AMOUNT);
+        ask(key, amount, reason);
+        shop.awaitState(key, "manual_review");
+    }
+
+    /** Declined once. */
+    void lowBalance(String key, Money amount) {
+        stripe.refuseNext(atStripe(key), "\"code\":\"balance_insufficient\"");
+        ask(key, amount, "order cancelled");
+        shop.awaitState(key, "manual_review");
+        // Else Stripe would repeat its refusal for a day.
+        stripe.forgetKeys();
+    }
+
+    /** Succeeded after a lost answer, with {@link #ARN}. */
+    void refunded(String key, Money amount, String reason) {
+        stripe.injectFaults(atStripe(key), StandInStripe.Fault.REPLY_IS_LOST);
+        ask(key, amount, reason);
+        shop.awaitState(key, "succeeded");
+        tell(key, "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"" + ARN + "\"}},");
+    }
+
+    /** The money of a refund that succeeded comes back. */
+    void comesBack(String key) {
+        stripe.setStatus(atStripe(key), "failed");
+        tell(key, "");
+        shop.awaitState(key, "returned");
+    }
+
+    /** Sends Stripe's event about the payment's newest refund. {@code fields}: more JSON, ending in a comma. */
+    void tell(String key, String fields) {
+        String event = stripe.event("evt_" + UUID.randomUUID(), "refund.updated", atStripe(key));
+        StripeAccount.sendWebhook(stack.applicationUrl(), event.replace("\"charge\":\"ch_1\",", fields));
+    }
+
+    void dispute(String key, boolean open) {
+        OrdersCaller caller = new OrdersCaller(stack.applicationUrl(), scope, SharedStack.SECRET + scope);
+        assertThat(caller.post("/v1/payments/pay-" + key + "/dispute", null, "{\"disputed\":" + open + "}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    /** As the user who may change everything. */
+    JdbcClient sql() {
+        SchemaAccess access = stack.applicationSchema();
+        return JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+    }
+
+    /** Fills in and sends the form of a decision. */
+    static String decide(DeskBrowser person, String choice, String button) {
+        return person.choose(choice)
+                .type("Evidence", "ticket 4711")
+                .type("Reason", "checked in the dashboard")
+                .press(button)
+                .text();
+    }
+
+    @Override
+    public void close() {
+        shop.close();
+    }
+}
