@@ -25,6 +25,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.AuditLog;
+import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.query.RefundSearch;
@@ -89,6 +90,11 @@ class StoreConfiguration {
     @Bean
     RefundSearch refundSearch(Transactions transactions) {
         return new RefundSearch(transactions);
+    }
+
+    @Bean
+    PaymentQueries paymentQueries(Transactions transactions) {
+        return new PaymentQueries(transactions);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,16 +42,18 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
 
     /** {@code €15.00}, {@code JP¥1,500}, {@code KWD 1.500}. British symbols, because no two currencies share one. */
     public String money(long minor, String currency) {
+        return sum(BigInteger.valueOf(minor), currency);
+    }
+
+    /** As {@link #money}, for a sum of any size. */
+    public String sum(BigInteger minor, String currency) {
         Currency unit = Currency.getInstance(currency);
         int decimals = Math.max(0, unit.getDefaultFractionDigits());
         String symbol = unit.getSymbol(Locale.UK);
-        return (minor < 0 ? "-" : "")
+        return (minor.signum() < 0 ? "-" : "")
                 + symbol
                 + (symbol.matches(".*\\p{L}") ? "\u00a0" : "")
-                + String.format(
-                        Locale.UK,
-                        "%,." + decimals + "f",
-                        BigDecimal.valueOf(minor, decimals).abs());
+                + String.format(Locale.UK, "%,." + decimals + "f", new BigDecimal(minor, decimals).abs());
     }
 
     public String count(long number) {

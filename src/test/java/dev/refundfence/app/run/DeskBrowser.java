@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,23 @@ final class DeskBrowser implements AutoCloseable {
         }
         assertThat(radio.isChecked()).as(label).isTrue();
         return this;
+    }
+
+    /** Chooses the option with this text in the list with this label, by typing it. */
+    DeskBrowser select(String label, String option) {
+        Locator list = page.getByRole(
+                AriaRole.COMBOBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
+        tabTo(list);
+        page.keyboard().type(option);
+        assertThat(list.locator("option:checked").textContent()).isEqualTo(option);
+        return this;
+    }
+
+    /** Follows the link whose name contains this text, and returns the lines of the file that it downloads. */
+    List<String> download(String link) throws IOException {
+        tabTo(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link)));
+        return Files.readAllLines(
+                page.waitForDownload(() -> page.keyboard().press("Enter")).path());
     }
 
     /** Presses the button whose name contains this text, and waits for the next page. */

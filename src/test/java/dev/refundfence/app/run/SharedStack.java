@@ -60,6 +60,7 @@ final class SharedStack {
                                         "web-shop",
                                         "review-shop",
                                         "victim",
+                                        "boutique",
                                         "cases",
                                         "by-hand",
                                         "disputes",

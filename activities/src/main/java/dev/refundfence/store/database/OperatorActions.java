@@ -26,7 +26,9 @@ public final class OperatorActions {
         /** Confirmed that the database is on a new server, or was restored. */
         ADOPT_DATABASE,
         /** Downloaded a list. */
-        EXPORT;
+        EXPORT,
+        /** Logged in at the desk. */
+        LOG_IN;
 
         /** The stored value. */
         public String word() {

@@ -3,6 +3,7 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.DESK_SESSIONS;
 
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,14 @@ public final class DeskSessions {
         this.writes = writes;
     }
 
-    /** Stores a new session, and deletes those that are too old. {@code id}: 64 characters. */
+    /** Stores and records a new session, and deletes those that are too old. {@code id}: 64 characters. */
     public void start(String id, String operator) {
         writes.write(sql -> {
             sql.deleteFrom(DESK_SESSIONS)
                     .where(DESK_SESSIONS.STARTED_AT.lt(DatabaseClock.in(LONGEST.negated())))
                     .execute();
+            OperatorActions.record(
+                    sql, new OperatorActions.Action(operator, OperatorActions.Kind.LOG_IN, null, null, null));
             return sql.insertInto(DESK_SESSIONS)
                     .set(DESK_SESSIONS.ID, id)
                     .set(DESK_SESSIONS.OPERATOR, operator)

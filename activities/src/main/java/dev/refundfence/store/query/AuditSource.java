@@ -1,6 +1,7 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
+import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
@@ -87,7 +88,16 @@ record AuditSource(
                             .eq(OPERATOR_ACTIONS.SCOPE)
                             .and(REFUND_JOBS.OPERATION_KEY.eq(OPERATOR_ACTIONS.OPERATION_KEY)),
                     OPERATOR_ACTIONS.DETAIL,
-                    OPERATOR_ACTIONS.REASON));
+                    OPERATOR_ACTIONS.REASON),
+            new AuditSource(
+                    HANDLED_RETURNS,
+                    HANDLED_RETURNS.JOB_ID,
+                    HANDLED_RETURNS.AT,
+                    HANDLED_RETURNS.HANDLED_BY,
+                    DSL.inline("handle_return"),
+                    REFUND_JOBS.ID.eq(HANDLED_RETURNS.JOB_ID),
+                    NONE,
+                    HANDLED_RETURNS.REASON));
 
     private static AuditSource resolutions(Field<Instant> at, Field<String> who, Field<String> action) {
         return new AuditSource(

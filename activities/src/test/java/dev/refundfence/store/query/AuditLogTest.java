@@ -7,6 +7,7 @@ import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
@@ -47,6 +48,9 @@ public class AuditLogTest {
         changeControls();
         dismissOrphans();
         redriveTwice(review.jobId());
+        store.rows.execute(
+                "INSERT INTO handled_returns VALUES (" + store.accepted() + ", 'cy', 'told her', UTC_TIMESTAMP(6))");
+        new DeskSessions(store.transactions, store.transactions).start("s1", "bob");
         new ServerIdentity(store.transactions).adopt(new By("bob", "restored"));
     }
 
@@ -102,6 +106,8 @@ public class AuditLogTest {
                         "cy dismiss_orphan ledger, re_9000002: by hand",
                         "ann redrive refund.succeeded e1: it is back",
                         "cy redrive refund.succeeded e1: it is back",
+                        "cy handle_return null: told her",
+                        "bob log_in null: null",
                         "bob adopt_database null: restored");
     }
 

@@ -1,0 +1,128 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.files.CsvWriter;
+import dev.refundfence.store.query.AuditLog;
+import dev.refundfence.store.query.AuditLog.Entry;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Who did what: lists and exports the {@link AuditLog}. */
+@Controller
+class AuditLogController {
+
+    private static final String PATH = "/desk/audit";
+    private static final int PAGE = 40;
+    private static final int BATCH = 1_000;
+    private static final List<String> FILTERS = List.of("who", "action", "key", "from", "to", "zone", "after");
+    private static final List<String> COLUMNS = List.of(
+            "at",
+            "operator",
+            "action",
+            "detail",
+            "caller",
+            "operation_key",
+            "amount",
+            "currency",
+            "reason",
+            "evidence");
+
+    /** The log's words and the page's, in the order of the filter's list. */
+    private static final Map<String, String> ACTIONS = new LinkedHashMap<>();
+
+    static {
+        ACTIONS.put("ask", "Asked for a refund");
+        ACTIONS.put("approve_refund", "Approved a refund");
+        ACTIONS.put("reject_refund", "Rejected a refund");
+        ACTIONS.put("resolve", "Decided a review");
+        ACTIONS.put("propose_resolution", "Proposed a decision");
+        ACTIONS.put("approve_resolution", "Approved a decision");
+        ACTIONS.put("handle_return", "Dealt with a return");
+        ACTIONS.put("dismiss_orphan", "Explained an unknown refund");
+        ACTIONS.put("pause", "Paused a provider");
+        ACTIONS.put("resume", "Resumed a provider");
+        ACTIONS.put("set_rate_limit", "Set a rate limit");
+        ACTIONS.put("import_settlement", "Brought a settlement file");
+        ACTIONS.put("explain_difference", "Explained a difference");
+        ACTIONS.put("redrive", "Sent an event again");
+        ACTIONS.put("unwedge", "Restarted a workflow");
+        ACTIONS.put("adopt_database", "Adopted a new database");
+        ACTIONS.put("export", "Exported a list");
+        ACTIONS.put("log_in", "Logged in");
+    }
+
+    private final AuditLog log;
+    private final Downloads downloads;
+    private final List<String> operators;
+
+    AuditLogController(AuditLog log, Downloads downloads, RefundsProperties properties) {
+        this.log = log;
+        this.downloads = downloads;
+        this.operators = properties.operators().stream()
+                .map(operator -> operator.name())
+                .sorted()
+                .toList();
+    }
+
+    @GetMapping(PATH)
+    String list(@RequestParam Map<String, String> parameters, Reader reader, Model model) {
+        Query given = Query.of(parameters, FILTERS);
+        Days days = Days.of(given, reader.zone());
+        Query query = days.in(given).with("after", "");
+        // One extra entry shows whether another page follows.
+        List<Entry> entries = log.page(filter(query, days), given.after(), PAGE + 1);
+        model.addAttribute("query", query)
+                .addAttribute("days", days)
+                .addAttribute("actions", ACTIONS)
+                .addAttribute("operators", operators)
+                .addAttribute("entries", entries.stream().limit(PAGE).toList())
+                .addAttribute("isFirst", given.after() == null)
+                .addAttribute(
+                        "older",
+                        entries.size() > PAGE
+                                ? query.after(entries.get(PAGE - 1).cursor()).at(PATH)
+                                : null);
+        return "audit";
+    }
+
+    @GetMapping(PATH + ".csv")
+    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response) {
+        Query query = Query.of(parameters, FILTERS);
+        Days days = Days.of(query, reader.zone());
+        AuditLog.Filter filter = filter(query, days);
+        downloads.send(reader, "who-did-what", query, response, COLUMNS, csv -> {
+            List<Entry> batch = log.page(filter, null, BATCH);
+            while (!batch.isEmpty()) {
+                batch.forEach(entry -> write(csv, entry, days.zone()));
+                batch = log.page(filter, batch.getLast().cursor(), BATCH);
+            }
+        });
+    }
+
+    private static void write(CsvWriter csv, Entry entry, ZoneId zone) {
+        csv.row(
+                Downloads.time(entry.at(), zone),
+                entry.operator(),
+                entry.action(),
+                entry.detail(),
+                entry.scope(),
+                entry.operationKey(),
+                Downloads.amount(entry.amount()),
+                entry.amount() == null ? null : entry.amount().currency(),
+                entry.reason(),
+                entry.evidence());
+    }
+
+    private static AuditLog.Filter filter(Query query, Days days) {
+        String action = query.read(
+                "action", word -> ACTIONS.containsKey(word) ? word : null, "one of those that the page offers");
+        return new AuditLog.Filter(query.get("who"), action, query.get("key"), days.start(), days.end());
+    }
+}

@@ -1,0 +1,209 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.store.query.RefundSearch.Sum;
+import jakarta.servlet.http.HttpServletResponse;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Finds refunds and payments, adds them up and exports them. */
+@Controller
+class FindController {
+
+    private static final String PATH = "/desk/find";
+    private static final int PAGE = 50;
+    private static final List<String> FILTERS =
+            List.of("q", "state", "provider", "scope", "currency", "when", "from", "to", "zone", "after", "sums");
+    private static final List<String> COLUMNS = List.of(
+            "caller",
+            "operation_key",
+            "payment_id",
+            "state",
+            "amount",
+            "currency",
+            "booked_amount",
+            "booked_currency",
+            "asked_at",
+            "closed_at",
+            "provider",
+            "provider_refund_id",
+            "bank_reference",
+            "failure_code",
+            "reason");
+
+    private final RefundSearch search;
+    private final Providers providers;
+    private final Downloads downloads;
+
+    FindController(RefundSearch search, Providers providers, Downloads downloads) {
+        this.search = search;
+        this.providers = providers;
+        this.downloads = downloads;
+    }
+
+    /** One currency's sums in minor units. {@code givenBack} includes {@code cameBack}, so that a past day's sum never changes. */
+    record Total(
+            String currency,
+            long count,
+            BigInteger givenBack,
+            BigInteger cameBack,
+            BigInteger open,
+            BigInteger notPaid) {
+
+        static Total of(String currency, List<Sum> all) {
+            List<Sum> sums =
+                    all.stream().filter(sum -> sum.currency().equals(currency)).toList();
+            return new Total(
+                    currency,
+                    sums.stream().mapToLong(Sum::count).sum(),
+                    add(sums, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
+                    add(sums, RefundState.RETURNED::equals),
+                    add(sums, state -> !state.isClosed()),
+                    add(sums, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
+        }
+
+        private static BigInteger add(List<Sum> sums, Predicate<RefundState> which) {
+            return sums.stream()
+                    .filter(sum -> which.test(sum.state()))
+                    .map(Sum::minor)
+                    .reduce(BigInteger.ZERO, BigInteger::add);
+        }
+    }
+
+    @GetMapping(PATH)
+    String find(@RequestParam Map<String, String> parameters, Reader reader, Model model) {
+        Query given = Query.of(parameters, FILTERS);
+        Days days = Days.of(given, reader.zone());
+        Query query = days.in(given).with("after", "").with("sums", "");
+        RefundFilter filter = filter(query, days);
+        PageCursor after = given.after();
+        RefundSearch.Page page = search.page(filter, after, PAGE);
+        PageCursor next = page.next();
+        model.addAttribute("query", query)
+                .addAttribute("days", days)
+                .addAttribute("givenBack", filter.givenBack())
+                .addAttribute("shortcuts", shortcuts(reader))
+                .addAttribute("providers", providers.names())
+                .addAttribute("scopes", search.scopes())
+                .addAttribute(
+                        "refunds",
+                        page.items().stream().map(RefundSearch.Found::refund).toList())
+                .addAttribute("isFirst", after == null)
+                .addAttribute("older", next == null ? null : query.after(next).at(PATH))
+                .addAttribute("searchedTo", next != null && page.items().size() < PAGE ? next.since() : null);
+        if (after == null) {
+            model.addAttribute("payments", filter.text() == null ? List.of() : search.payments(filter.text()));
+            model.addAttribute(
+                    "totals", totals(given.get("sums") == null ? search.quickSums(filter) : search.sums(filter)));
+        }
+        return "find";
+    }
+
+    @GetMapping(PATH + ".csv")
+    void export(@RequestParam Map<String, String> parameters, Reader reader, HttpServletResponse response) {
+        Query query = Query.of(parameters, FILTERS);
+        Days days = Days.of(query, reader.zone());
+        RefundFilter filter = filter(query, days);
+        downloads.send(
+                reader,
+                "refunds",
+                query,
+                response,
+                COLUMNS,
+                csv -> search.forEach(filter, found -> csv.row(cells(found, days.zone()))));
+    }
+
+    private static @Nullable Object[] cells(RefundSearch.Found found, ZoneId zone) {
+        RefundDetails.Refund refund = found.refund();
+        Money booked = refund.movedMinor() == null
+                ? null
+                : new Money(refund.movedMinor(), Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
+        return new @Nullable Object[] {
+            refund.scope(),
+            refund.operationKey(),
+            refund.paymentId(),
+            refund.state(),
+            Downloads.amount(new Money(refund.amountMinor(), refund.currency())),
+            refund.currency(),
+            Downloads.amount(booked),
+            booked == null ? null : booked.currency(),
+            Downloads.time(refund.createdAt(), zone),
+            Downloads.time(refund.closedAt(), zone),
+            refund.provider(),
+            refund.providerRefundId(),
+            refund.bankReference(),
+            refund.failureCode(),
+            found.reason()
+        };
+    }
+
+    private static RefundFilter filter(Query query, Days days) {
+        Set<RefundState> states = query.read(
+                "state",
+                word -> word.equals("on_its_way")
+                        ? Set.of(RefundState.READY, RefundState.RUNNING)
+                        : Set.of(RefundState.of(word)),
+                "one of those that the page offers");
+        String currency = query.read(
+                "currency",
+                code -> Money.isCurrency(code.toUpperCase(Locale.ROOT)) ? code.toUpperCase(Locale.ROOT) : null,
+                "a code of three letters, such as EUR");
+        Boolean givenBack = query.read("when", Map.of("asked", false, "given_back", true)::get, "asked or given_back");
+        return new RefundFilter(
+                query.get("q"),
+                states == null ? Set.of() : states,
+                query.get("provider"),
+                query.get("scope"),
+                currency,
+                Boolean.TRUE.equals(givenBack),
+                days.start(),
+                days.end());
+    }
+
+    private static @Nullable List<Total> totals(@Nullable List<Sum> sums) {
+        return sums == null
+                ? null
+                : sums.stream()
+                        .map(Sum::currency)
+                        .distinct()
+                        .map(currency -> Total.of(currency, sums))
+                        .toList();
+    }
+
+    /** The addresses name their days, so they mean the same tomorrow. */
+    private static Map<String, String> shortcuts(Reader reader) {
+        LocalDate today = LocalDate.ofInstant(reader.now(), reader.zone());
+        LocalDate first = today.withDayOfMonth(1);
+        Map<String, String> shortcuts = new LinkedHashMap<>();
+        shortcuts.put("Today", givenBack(today, today, reader));
+        shortcuts.put("Yesterday", givenBack(today.minusDays(1), today.minusDays(1), reader));
+        shortcuts.put("This month", givenBack(first, first.plusMonths(1).minusDays(1), reader));
+        shortcuts.put("Last month", givenBack(first.minusMonths(1), first.minusDays(1), reader));
+        return shortcuts;
+    }
+
+    private static String givenBack(LocalDate from, LocalDate to, Reader reader) {
+        return new Days(from, to, reader.zone())
+                .in(new Query(Map.of("when", "given_back")))
+                .at(PATH);
+    }
+}

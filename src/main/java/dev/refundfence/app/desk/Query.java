@@ -1,0 +1,101 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.store.database.PageCursor;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The filters of a list, as its address has them, so that it can be shared. Empty ones are left out. */
+record Query(Map<String, String> values) {
+
+    private static final int LONGEST_VALUE = 255;
+
+    /** Refuses other names than {@code known}: an ignored filter would show more than was asked for. */
+    static Query of(Map<String, String> given, List<String> known) {
+        Map<String, String> values = new LinkedHashMap<>();
+        given.forEach((name, value) -> {
+            if (!known.contains(name)) {
+                throw invalid(
+                        "this address has a filter that the page does not know; it knows " + String.join(", ", known));
+            }
+            // Text that is copied from an e-mail often has invisible characters around it.
+            String text = value.length() > LONGEST_VALUE
+                    ? value
+                    : value.replaceAll("^[\\h\\v\\p{Cf}]+|[\\h\\v\\p{Cf}]+$", "");
+            if (text.length() > LONGEST_VALUE) {
+                throw invalid("the filter " + name + " must have at most " + LONGEST_VALUE + " characters");
+            }
+            if (!text.isEmpty()) {
+                values.put(name, text);
+            }
+        });
+        return new Query(values);
+    }
+
+    public @Nullable String get(String name) {
+        return values.get(name);
+    }
+
+    /** Null if it is not given. {@code rule} ends the sentence "the filter NAME must be". */
+    <T> @Nullable T read(String name, Function<String, @Nullable T> parser, String rule) {
+        String text = get(name);
+        T value;
+        try {
+            value = text == null ? null : parser.apply(text);
+        } catch (IllegalArgumentException | DateTimeException malformed) {
+            value = null;
+        }
+        if (text != null && value == null) {
+            throw invalid("the filter " + name + " must be " + rule);
+        }
+        return value;
+    }
+
+    /** Where the page begins; null for the first. */
+    @Nullable
+    PageCursor after() {
+        return read(
+                "after",
+                text -> text.matches("\\d{1,17}-\\d{1,18}")
+                        ? new PageCursor(
+                                Instant.EPOCH.plus(Long.parseLong(text.replaceFirst("-.*", "")), ChronoUnit.MICROS),
+                                Long.parseLong(text.replaceFirst(".*-", "")))
+                        : null,
+                "as the link to the next page has it");
+    }
+
+    Query after(PageCursor last) {
+        return with("after", ChronoUnit.MICROS.between(Instant.EPOCH, last.since()) + "-" + last.id());
+    }
+
+    /** An empty value removes the filter. */
+    public Query with(String name, String value) {
+        Map<String, String> changed = new LinkedHashMap<>(values);
+        changed.put(name, value);
+        changed.remove(name, "");
+        return new Query(changed);
+    }
+
+    public String at(String path) {
+        return values.isEmpty() ? path : path + "?" + this;
+    }
+
+    @Override
+    public String toString() {
+        return values.entrySet().stream()
+                .map(filter -> filter.getKey() + "=" + Reader.encode(filter.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static ProblemException invalid(String detail) {
+        return new ProblemException(RequestProblem.PARAMETER_INVALID, detail);
+    }
+}
