@@ -21,6 +21,7 @@ CREATE INDEX ix_review_resolutions_proposed ON review_resolutions (proposed_at);
 CREATE INDEX ix_review_resolutions_approved ON review_resolutions (approved_at);
 CREATE INDEX ix_dismissed_orphans_at ON dismissed_orphans (at);
 CREATE INDEX ix_handled_returns_at ON handled_returns (at);
+CREATE INDEX ix_refund_approvals_at ON refund_approvals (at);
 
 -- Until now only an event's row had its last redrive, and that row is deleted in time.
 /* [jooq ignore start] */

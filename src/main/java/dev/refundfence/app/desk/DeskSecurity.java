@@ -70,6 +70,9 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**").hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject").hasAnyAuthority("reviewer", "approver");
 
         paths.anyRequest().denyAll();
     }
@@ -88,7 +91,8 @@ class DeskSecurity {
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
                 .addFilterBefore(
                         (request, response, chain) -> {
-                            if (admit((HttpServletRequest) request, (HttpServletResponse) response)) {
+                            if (admit((HttpServletRequest) request, (HttpServletResponse) response)
+                                    && admitFile((HttpServletRequest) request, (HttpServletResponse) response)) {
                                 serve((HttpServletRequest) request, (HttpServletResponse) response, chain);
                             }
                         },
@@ -149,6 +153,23 @@ class DeskSecurity {
             LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
             errors.write(request, response, ErrorPages.OUR_FAULT);
         }
+    }
+
+    /** The CSRF check reads the whole body, so a stranger's file and one that is too large are refused before it. */
+    private boolean admitFile(HttpServletRequest request, HttpServletResponse response)
+            throws ServletException, IOException {
+        if (!Uploads.isUpload(request)) {
+            return true;
+        }
+        if (!((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()) {
+            askForLogin(request, response);
+            return false;
+        }
+        ErrorPages.Failure tooLarge = Uploads.tooLarge(request);
+        if (tooLarge != null) {
+            errors.write(request, response, tooLarge);
+        }
+        return tooLarge == null;
     }
 
     private static ZoneId zone(HttpServletRequest request) {

@@ -166,7 +166,7 @@ class DeskFindIT {
                 .type("Search for", "wallet-order-7735/order-7735")
                 .press("Search");
         assertThat(viewer.text()).contains("€48.00 captured, €16.00 left", SCRIPT);
-        viewer.follow("order-7735").assertAccessible().picture("tmp-payment");
+        viewer.follow("order-7735").assertAccessible();
 
         assertThat(viewer.text())
                 .contains(
@@ -203,7 +203,7 @@ class DeskFindIT {
                 .retrieve()
                 .toBodilessEntity();
 
-        viewer.open("/desk").follow("Who did what").assertAccessible().picture("tmp-audit");
+        viewer.open("/desk").follow("Who did what").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
         viewer.type("Operation key", "return-7733")
                 .select("Action", "Restarted a workflow")

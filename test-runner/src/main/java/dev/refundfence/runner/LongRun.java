@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 enum LongRun {
     STRIPE(1, 5),
-    DESK(1, 3),
+    DESK(1, 9, "-Ddesk.refunds=100000"),
     FILES(2, 38, "-Dsettlement.refunds=5000", "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
     CRASHES(3, 90, "-Dcrash.cells=5"),
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),

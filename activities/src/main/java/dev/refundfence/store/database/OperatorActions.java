@@ -19,6 +19,8 @@ public final class OperatorActions {
 
     /** The values of {@code operator_actions.action}. */
     public enum Kind {
+        /** Asked for a refund. */
+        ASK,
         /** Had a dead event sent again. */
         REDRIVE,
         /** Had a refund's workflow run replaced. */

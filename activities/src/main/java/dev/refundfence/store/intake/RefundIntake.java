@@ -23,6 +23,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Holds;
@@ -188,6 +189,17 @@ public final class RefundIntake {
                 (RequestValidation.Valid) validation,
                 Objects.requireNonNull(found).now(),
                 found.firstAction());
+        if (operator != null) {
+            // The audit log cannot search refund_jobs for these without an index that every refund would pay for.
+            OperatorActions.record(
+                    sql,
+                    new OperatorActions.Action(
+                            operator,
+                            OperatorActions.Kind.ASK,
+                            request.key(),
+                            refusal == null ? null : "refused: " + refusal.word(),
+                            row.getReason()));
+        }
         if (refusal != null) {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);

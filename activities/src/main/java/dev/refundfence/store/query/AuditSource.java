@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
+import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -97,7 +98,17 @@ record AuditSource(
                     DSL.inline("handle_return"),
                     REFUND_JOBS.ID.eq(HANDLED_RETURNS.JOB_ID),
                     NONE,
-                    HANDLED_RETURNS.REASON));
+                    HANDLED_RETURNS.REASON),
+            new AuditSource(
+                    REFUND_APPROVALS,
+                    REFUND_APPROVALS.ID,
+                    REFUND_APPROVALS.AT,
+                    REFUND_APPROVALS.OPERATOR,
+                    DSL.when(REFUND_APPROVALS.DECISION.eq("approved"), DSL.inline("approve_refund"))
+                            .otherwise(DSL.inline("reject_refund")),
+                    REFUND_JOBS.ID.eq(REFUND_APPROVALS.JOB_ID),
+                    NONE,
+                    REFUND_APPROVALS.REASON));
 
     private static AuditSource resolutions(Field<Instant> at, Field<String> who, Field<String> action) {
         return new AuditSource(
@@ -163,7 +174,9 @@ record AuditSource(
                         reason.as("entry_reason"),
                         (resolves ? REVIEW_RESOLUTIONS.EVIDENCE : NONE).as("entry_evidence"))
                 .from(table.leftJoin(REFUND_JOBS).on(refund == null ? DSL.falseCondition() : refund))
-                .where(at.isNotNull(), who.ne(Transitions.SYSTEM_ACTOR))
+                .where(at.isNotNull())
+                // The application pauses providers too.
+                .and(table.equals(PROVIDER_SWITCH_CHANGES) ? who.ne(Transitions.SYSTEM_ACTOR) : DSL.noCondition())
                 .and(RefundSearch.within(at, filter.from(), filter.until()))
                 .and(RefundSearch.equalIfGiven(who, filter.operator()))
                 .and(RefundSearch.equalIfGiven(action, filter.action()))

@@ -1,0 +1,201 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.reviews.ApprovalService;
+import dev.refundfence.app.reviews.ApprovalService.Line;
+import dev.refundfence.app.reviews.ApprovalService.LineResult;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * Asks for one refund: form, preview, intake. The operation key is made before the form is shown and stands in its
+ * address, so a double click, a reload and the back button all repeat one request.
+ */
+@Controller
+class AskController {
+
+    private static final String PATH = "/desk/ask";
+    private static final Pattern KEY = Pattern.compile("desk-[0-9a-f]{16}");
+    private static final int EARLIER_REFUNDS = 10;
+
+    private final ApprovalService service;
+    private final RefundSearch search;
+    private final RefundQueries refunds;
+
+    AskController(ApprovalService service, RefundSearch search, RefundQueries refunds) {
+        this.service = service;
+        this.search = search;
+        this.refunds = refunds;
+    }
+
+    /** As typed. An empty {@code scope} is whichever caller has the payment. */
+    record Form(String key, String scope, String payment, String amount, String reason) {
+
+        static Form of(Map<String, String> fields) {
+            String key = fields.getOrDefault("key", "");
+            if (!KEY.matcher(key).matches()) {
+                throw new ProblemException(
+                        RequestProblem.PARAMETER_INVALID, "this address is damaged; choose Ask for a refund again");
+            }
+            return new Form(
+                    key,
+                    field(fields, "scope"),
+                    field(fields, "payment"),
+                    field(fields, "amount"),
+                    field(fields, "reason"));
+        }
+
+        private static String field(Map<String, String> fields, String name) {
+            return fields.getOrDefault(name, "").strip();
+        }
+    }
+
+    @GetMapping(PATH)
+    String form(@RequestParam Map<String, String> parameters, Model model) {
+        if (!parameters.containsKey("key")) {
+            return "redirect:"
+                    + Query.of(parameters, List.of("scope", "payment"))
+                            .with("key", newKey())
+                            .at(PATH);
+        }
+        return show(Form.of(parameters), null, model);
+    }
+
+    /** {@code step}: {@code change}, {@code send}, or else the preview. */
+    @PostMapping(PATH)
+    String ask(@RequestParam Map<String, String> fields, Reader reader, Model model, RedirectAttributes redirect) {
+        Form form = Form.of(fields);
+        String step = fields.getOrDefault("step", "");
+        if (step.equals("change")) {
+            return show(form, null, model);
+        }
+        StoredPayment stored;
+        Line line;
+        try {
+            stored = payment(form);
+            line = line(form, stored.payment());
+        } catch (IllegalArgumentException wrong) {
+            return show(form, wrong.getMessage(), model);
+        }
+        // The intake compares keys only within a scope, and the form may now name another caller's payment.
+        RefundDetails.Refund sent = sent(form);
+        if (sent != null && !(step.equals("send") && sent.scope().equals(line.scope()))) {
+            return show(form, null, model);
+        }
+        LineResult result = service.request(List.of(line), !step.equals("send"), reader.name())
+                .items()
+                .getFirst();
+        if (Asking.isRefused(result)) {
+            String left = reader.money(stored.refundableMinor(), line.currency());
+            return show(
+                    form,
+                    Asking.refusal(result)
+                            + ("exceeds_refundable".equals(result.code()) ? " " + left + " is left." : ""),
+                    model);
+        }
+        if (step.equals("send")) {
+            Notice.done(
+                    redirect,
+                    result.status().equals("accepted")
+                            ? "The refund is recorded. It is sent once a second person has approved it."
+                            : "This refund was already recorded. No second one was made.");
+            return "redirect:" + reader.link(line.scope(), line.operationKey());
+        }
+        return preview(form, line, stored, model);
+    }
+
+    private String preview(Form form, Line line, StoredPayment stored, Model model) {
+        model.addAttribute("form", form)
+                .addAttribute("line", line)
+                .addAttribute("stored", stored)
+                .addAttribute(
+                        "earlier",
+                        refunds.list(new RefundQueries.Page(
+                                        stored.payment().scope(),
+                                        null,
+                                        line.paymentId(),
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        EARLIER_REFUNDS))
+                                .items());
+        return "ask-preview";
+    }
+
+    private String show(Form form, @Nullable String refusal, Model model) {
+        RefundDetails.Refund sent = sent(form);
+        if (refusal != null) {
+            model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal));
+        }
+        List<StoredPayment> meant = candidates(form);
+        model.addAttribute("known", meant.size() == 1 ? meant.getFirst() : null);
+        model.addAttribute("form", form).addAttribute("sent", sent).addAttribute("scopes", search.scopes());
+        return "ask";
+    }
+
+    /** The refund that this form has made already, or whose refusal is stored; null if none. */
+    private RefundDetails.@Nullable Refund sent(Form form) {
+        return search
+                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null), null, 1)
+                .items()
+                .stream()
+                .map(RefundSearch.Found::refund)
+                .findAny()
+                .orElse(null);
+    }
+
+    private List<StoredPayment> candidates(Form form) {
+        List<StoredPayment> found = search.payments(form.payment()).stream()
+                .filter(stored -> form.scope().isEmpty()
+                        || stored.payment().scope().value().equals(form.scope()))
+                .toList();
+        // A caller's own id comes first, because the preview sends that one.
+        List<StoredPayment> own = found.stream()
+                .filter(stored -> stored.payment().paymentId().equals(form.payment()))
+                .toList();
+        return own.isEmpty() || form.scope().isEmpty() ? found : own;
+    }
+
+    private StoredPayment payment(Form form) {
+        List<StoredPayment> meant = candidates(form);
+        if (meant.size() != 1) {
+            throw new IllegalArgumentException(
+                    meant.isEmpty()
+                            ? "There is no payment with this id. Give the whole id, as the shop or the provider shows it; capitals matter."
+                            : "Several payments have this id. Choose the caller.");
+        }
+        return meant.getFirst();
+    }
+
+    private static Line line(Form form, Payment payment) {
+        String currency = payment.captured().currency();
+        long minor = Asking.minor(form.amount(), currency);
+        if (form.reason().isEmpty()) {
+            throw new IllegalArgumentException("Give a reason, for the person who approves it.");
+        }
+        return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
+    }
+
+    // 60 random bits: short enough to read out, and a repeated one only shows "already sent".
+    private static String newKey() {
+        return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
+    }
+}

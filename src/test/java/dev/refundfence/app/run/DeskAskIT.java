@@ -1,0 +1,200 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Asking for refunds at the desk, and a second person's approval, in a real browser. */
+@Tag("service")
+@Tag("shared-stack")
+class DeskAskIT {
+
+    private static final String SCOPE = "boutique";
+    private static final String SCRIPT = "\"><img src=x onerror=alert(1)>";
+
+    private static Stack stack;
+    private static Shop shop;
+    private static DeskBrowser ann;
+    private static DeskBrowser bob;
+
+    @BeforeAll
+    static void logIn() {
+        DeskBrowser.assumeInstalled();
+        stack = SharedStack.STACK;
+        shop = Shop.at(stack, SCOPE);
+        shop.capture("order-8001", 12_000, "EUR");
+        ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
+        bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
+    }
+
+    @AfterAll
+    static void close() {
+        if (bob != null) {
+            ann.close();
+            bob.close();
+            shop.close();
+        }
+    }
+
+    /** Sends a form as this person, whatever their page offers, and returns the HTML of the answer. */
+    private static String post(DeskBrowser person, String path, Map<String, String> fields) {
+        FormData form = FormData.create()
+                .set("_csrf", person.page.locator("[name=_csrf]").first().inputValue());
+        fields.forEach(form::set);
+        return person.page
+                .request()
+                .post(stack.applicationUrl() + path, RequestOptions.create().setForm(form))
+                .text();
+    }
+
+    /** Other tests may have left refunds that wait. */
+    private static long newestRefund() {
+        SchemaAccess access = stack.applicationSchema();
+        return JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()))
+                .sql("SELECT COALESCE(MAX(id), 0) FROM refund_jobs")
+                .query(Long.class)
+                .single();
+    }
+
+    private static DeskBrowser upload(String text) {
+        ann.open("/desk/ask/file").select("Caller", SCOPE).tabTo(ann.page.locator("#file"));
+        ann.page.setInputFiles("#file", new FilePayload("a.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8)));
+        return ann.press("Preview");
+    }
+
+    @Test
+    void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
+        ann.open("/desk/payment?scope=boutique&id=order-8001")
+                .follow("Refund this payment")
+                .assertAccessible();
+        String form = ann.page.url().substring(stack.applicationUrl().length());
+        String key = form.replaceAll(".*key=", "");
+        assertThat(ann.type("Amount", "1,500")
+                        .type("Reason", SCRIPT)
+                        .press("Preview")
+                        .text())
+                .contains("look like 1500.00");
+        assertThat(ann.type("Amount", "150").press("Preview").text()).contains("of the payment. €120.00 is left");
+        ann.type("Amount", "45,50").press("Preview").assertAccessible();
+        assertThat(ann.text()).contains("Refund €45.50?", "Left after this refund €74.50", SCRIPT);
+        assertThat(shop.storedRefunds(key)).isZero();
+
+        assertThat(ann.press("Ask for this refund").text()).contains("once a second person has approved it");
+        var again =
+                Map.of("step", "send", "scope", SCOPE, "payment", "order-8001", "amount", "45.50", "reason", "again");
+        assertThat(post(ann, "/desk/ask?key=" + key, again)).contains("No second one was made");
+        assertThat(ann.open(form).text()).contains("This form was already sent");
+
+        ann.follow("Start a new refund")
+                .type("Payment", "order-8001")
+                .type("Amount", "45.50")
+                .type("Reason", "again");
+        assertThat(ann.press("Preview").text()).contains("already has a refund of the same amount");
+
+        String approval = "/desk/approval?scope=boutique&key=" + key;
+        assertThat(ann.open(approval).text())
+                .contains("another person must approve")
+                .doesNotContain("Approve and send");
+        String seen = ann.page.locator("[name=refund]").inputValue();
+        assertThat(post(ann, "/desk/approvals/approve", Map.of("refund", seen)))
+                .contains("another person must approve");
+        assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", SCOPE + "/" + key + "/0")))
+                .contains("was not approved");
+        assertThat(shop.attempts(key)).isEmpty();
+
+        assertThat(bob.open(approval).assertAccessible().text()).contains("wallet-order-8001/order-8001", SCRIPT);
+        assertThat(bob.press("Approve and send €45.50").text()).contains("1 refund is approved");
+        assertThat(ann.type("Reason for rejecting", "too late").press("Reject").text())
+                .contains("was not rejected");
+        shop.awaitState(key, "succeeded");
+        post(bob, "/desk/approvals/approve", Map.of("refund", seen));
+        assertThat(shop.movedAtLedger("order-8001")).containsExactly(4_550L);
+        assertThat(bob.open("/desk/audit?key=" + key).text())
+                .containsOnlyOnce("Asked for a refund " + key)
+                .containsOnlyOnce("Approved a refund " + key);
+    }
+
+    @Test
+    void file_is_previewed_and_only_its_accepted_lines_are_asked_for_once() {
+        List.of("order-8101", "order-8102").forEach(payment -> shop.capture(payment, 5_000, "EUR"));
+        shop.capture("order-8103", 9_000, "JPY");
+        String waiting = "/desk/approvals?after=" + newestRefund();
+        String file = """
+                \uFEFFoperation_key;payment_id;amount;currency;reason
+                ticket-1;order-8101;30,00;EUR;missing part
+                ticket-2;order-8101;30,00;EUR;too much with the line before
+                ticket-3;order-8102;12,50;EUR;<img src=x onerror=alert(1)>
+                ticket-4;order-8103;1500;JPY;late delivery
+                ticket-5;order-8104;5;EUR;registered after the preview
+                ticket-1;order-8102;1;EUR;
+                <img src=x>;order-8102;1;EUR;
+                """;
+        assertThat(upload(file).assertAccessible().text())
+                .contains(
+                        "Ask for 3 refunds?",
+                        "Refused 4",
+                        "€42.50",
+                        "JP¥1,500",
+                        "more than is left",
+                        "Line 2 has the same key");
+        assertThat(shop.storedRefunds("ticket-")).isZero();
+        shop.capture("order-8104", 5_000, "EUR");
+
+        assertThat(ann.press("Ask for 3 refunds").text()).contains("3 refunds recorded");
+        ann.page.reload();
+        assertThat(ann.text()).contains("No new refund", "Asked for before 3");
+        assertThat(shop.storedRefunds("ticket-")).isEqualTo(3);
+
+        assertThat(bob.open(waiting).assertAccessible().text()).contains("<img src=x");
+        bob.toggle("ticket-3").type("Reason for rejecting", "not our fault").press("Reject the ticked");
+        assertThat(bob.open(waiting)
+                        .press("Approve all 2 on this page: €30.00 + JP¥1,500")
+                        .text())
+                .contains("2 refunds are approved");
+        List.of("ticket-1", "ticket-4").forEach(key -> shop.awaitState(key, "succeeded"));
+        assertThat(shop.state("ticket-3")).isEqualTo("cancelled");
+        assertThat(shop.movedAtLedger("order-8101")).containsExactly(3_000L);
+        assertThat(bob.open("/desk/audit?key=ticket-3").text())
+                .contains("Rejected a refund ticket-3 €12.50 not our fault");
+    }
+
+    @Test
+    void file_that_is_too_large_or_has_other_columns_is_refused_as_a_whole() {
+        assertThat(upload("x".repeat(70_000)).text()).contains("up to 60 KB");
+        assertThat(upload("key,<img src=x>\n1,2").assertAccessible().text())
+                .contains("missing columns: operation_key", "unknown columns: key, <img src=x>");
+    }
+
+    @Test
+    void viewer_may_neither_ask_nor_approve_and_no_file_is_read_before_the_login() {
+        try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
+            FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
+            assertThat(viewer.page
+                            .request()
+                            .post(
+                                    stack.applicationUrl() + "/desk/ask/file/preview",
+                                    RequestOptions.create().setMultipart(file))
+                            .url())
+                    .contains("/desk/login");
+            assertThat(viewer.logIn(SharedStack.VIEWER).open("/desk/ask").text())
+                    .contains("Only a reviewer may ask");
+            for (String path :
+                    List.of("ask", "ask/file", "ask/file/preview", "approvals/approve", "approvals/reject")) {
+                assertThat(post(viewer, "/desk/" + path, Map.of())).as(path).contains("Your role does not allow this");
+            }
+        }
+    }
+}
