@@ -1,6 +1,5 @@
 -- The desk finds refunds by amount, and by the day on which they were given back. Each entry is written once and never changes.
 CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
-CREATE INDEX ix_payment_refunds_completed ON payment_refunds (completed_at);
 
 -- What operators did that no other table keeps. scope and operation_key are null unless it concerns one refund. Append-only.
 CREATE TABLE operator_actions (
@@ -29,3 +28,5 @@ INSERT INTO operator_actions (operator, action, scope, operation_key, detail, re
     SELECT redriven_by, 'redrive', scope, operation_key, CONCAT(type, ' ', event_id), redrive_reason, redriven_at
     FROM outbox_events JOIN refund_jobs ON refund_jobs.id = job_id WHERE redriven_at IS NOT NULL;
 /* [jooq ignore stop] */
+CREATE INDEX ix_settlement_files_brought ON settlement_files (brought_at);
+CREATE INDEX ix_settlement_explanations_at ON settlement_explanations (at);

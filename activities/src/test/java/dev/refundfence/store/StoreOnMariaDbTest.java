@@ -20,7 +20,6 @@ import dev.refundfence.store.operations.BookAuditTest;
 import dev.refundfence.store.operations.OverdueRefundsTest;
 import dev.refundfence.store.outbox.OutboxTest;
 import dev.refundfence.store.payment.DisputesTest;
-import dev.refundfence.store.review.ApprovalsTest;
 import dev.refundfence.store.query.AuditLogTest;
 import dev.refundfence.store.query.RefundSearchTest;
 import dev.refundfence.store.query.WorkListTest;

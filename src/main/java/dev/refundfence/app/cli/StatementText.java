@@ -2,23 +2,38 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.settlement.SettlementFormat;
 import dev.refundfence.refund.Money;
+import dev.refundfence.store.settlement.Statement;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Prints the statement of a settlement file as text that can be filed. */
-record StatementText(PrintWriter out, JsonNode statement) {
+public record StatementText(PrintWriter out, JsonNode statement) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final List<String> SUMS =
             List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books", "carried_over");
+
+    private static final JsonMapper AS_IN_THE_API = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .build();
+
+    /** The text that the command prints for this statement. */
+    public static String of(Statement statement) {
+        StringWriter text = new StringWriter();
+        new StatementText(new PrintWriter(text), AS_IN_THE_API.valueToTree(statement)).print();
+        return text.toString();
+    }
 
     void print() {
         JsonNode file = statement.path("file");

@@ -70,7 +70,7 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/resume").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/providers/pause", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**").hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/close/*").hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject").hasAnyAuthority("reviewer", "approver");
 

@@ -16,7 +16,8 @@ import org.springframework.web.servlet.DispatcherServlet;
 class Uploads {
 
     /** The largest file by path, in bytes. */
-    static final Map<String, Long> LIMITS = Map.of(AskFileController.UPLOAD, 60_000L);
+    static final Map<String, Long> LIMITS =
+            Map.of(AskFileController.UPLOAD, 60_000L, ClosingController.UPLOAD, 200_000_000L);
 
     // In bytes: the parts' headers and the form's other fields.
     private static final int AROUND_THE_FILE = 2_000;

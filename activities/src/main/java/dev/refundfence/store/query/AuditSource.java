@@ -8,6 +8,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.schema.tables.ProviderSwitchChanges;
@@ -108,7 +110,28 @@ record AuditSource(
                             .otherwise(DSL.inline("reject_refund")),
                     REFUND_JOBS.ID.eq(REFUND_APPROVALS.JOB_ID),
                     NONE,
-                    REFUND_APPROVALS.REASON));
+                    REFUND_APPROVALS.REASON),
+            new AuditSource(
+                    SETTLEMENT_FILES,
+                    SETTLEMENT_FILES.ID,
+                    SETTLEMENT_FILES.BROUGHT_AT,
+                    SETTLEMENT_FILES.BROUGHT_BY,
+                    DSL.inline("import_settlement"),
+                    null,
+                    joined(SETTLEMENT_FILES.PROVIDER, SETTLEMENT_FILES.NAME),
+                    DSL.concat(DSL.inline("taken although "), SETTLEMENT_FILES.OVERRULED)),
+            new AuditSource(
+                    SETTLEMENT_EXPLANATIONS,
+                    SETTLEMENT_EXPLANATIONS.ID,
+                    SETTLEMENT_EXPLANATIONS.AT,
+                    SETTLEMENT_EXPLANATIONS.EXPLAINED_BY,
+                    DSL.inline("explain_difference"),
+                    null,
+                    joined(
+                            SETTLEMENT_EXPLANATIONS.PROVIDER,
+                            SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID,
+                            SETTLEMENT_EXPLANATIONS.DIFFERENCE),
+                    SETTLEMENT_EXPLANATIONS.REASON));
 
     private static AuditSource resolutions(Field<Instant> at, Field<String> who, Field<String> action) {
         return new AuditSource(

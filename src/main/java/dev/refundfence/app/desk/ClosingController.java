@@ -1,0 +1,199 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.cli.StatementText;
+import dev.refundfence.app.settlement.SettlementFormat;
+import dev.refundfence.app.settlement.SettlementProblem;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.settlement.SettlementFile;
+import dev.refundfence.store.settlement.Statement;
+import dev.refundfence.store.settlement.Statement.Count;
+import dev.refundfence.store.settlement.Statement.Difference;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Closing the day: takes a settlement file, shows its statement, and records explanations of its differences. */
+@Controller
+class ClosingController {
+
+    static final String UPLOAD = "/desk/close/file";
+
+    private static final String STATEMENT = "/desk/close/statement";
+    private static final int ROWS_OF_EACH_KIND = 15;
+    private static final int ROWS_OF_ONE_KIND = 100;
+
+    private final Settlements settlements;
+
+    ClosingController(Settlements settlements) {
+        this.settlements = settlements;
+    }
+
+    /**
+     * What a statement's page shows.
+     *
+     * @param since as typed; null or empty for the file's own period
+     * @param kind the only kind of difference to list; null or empty for the first rows of each
+     * @param skip how many rows of that kind are on earlier pages; null for none
+     */
+    record View(
+            long id,
+            @Nullable String since,
+            @Nullable String kind,
+            @Nullable Integer skip) {
+
+        View {
+            since = since == null || since.isEmpty() ? null : since;
+            kind = kind == null || kind.isEmpty() ? null : kind;
+        }
+
+        String link() {
+            return STATEMENT + "?id=" + id + (since == null ? "" : "&since=" + Reader.encode(since))
+                    + (kind == null ? "" : "&kind=" + Reader.encode(kind)) + (skip == null ? "" : "&skip=" + skip);
+        }
+    }
+
+    /** The differences of one kind on this page. {@code more} is the address of the next rows; null if there are none. */
+    record Section(
+            Count count, List<Difference> rows, @Nullable String more) {}
+
+    @GetMapping("/desk/close")
+    String files(Model model) {
+        model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
+        return "close";
+    }
+
+    @PostMapping(UPLOAD)
+    String bring(
+            @RequestParam String provider,
+            @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(required = false) @Nullable Long refunds,
+            HttpServletRequest request,
+            Reader reader,
+            Model model)
+            throws IOException, ServletException {
+        Part part = request.getPart("file");
+        String name = part == null ? "" : Objects.requireNonNullElse(part.getSubmittedFileName(), "");
+        try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
+            return "redirect:" + STATEMENT + "?id="
+                    + settlements
+                            .bring(provider, bytes, new Settlements.Label(name, force, refunds), reader.name())
+                            .id();
+        } catch (ProblemException refused) {
+            List<String> lines =
+                    refused.problem().detail().lines().map(String::strip).toList();
+            model.addAttribute(
+                            Notice.ATTRIBUTE,
+                            Notice.refusal(ErrorPages.sentence(lines.getFirst().replaceFirst(":$", ""))))
+                    .addAttribute(
+                            "faults",
+                            lines.stream().skip(1).map(ErrorPages::sentence).toList())
+                    .addAttribute("provider", provider)
+                    .addAttribute("refunds", refunds)
+                    .addAttribute("doubtful", refused.problem().code().equals(SettlementProblem.FILE_DOUBTFUL.word()));
+            return files(model);
+        }
+    }
+
+    @GetMapping(STATEMENT)
+    String statement(View view, Model model) {
+        SettlementFile file = settlements.file(view.id());
+        model.addAttribute("file", file).addAttribute("view", view).addAttribute("here", view.link());
+        if (file.state().equals(SettlementFile.DONE)) {
+            Statement statement = settlements.statement(view.id(), view.since());
+            model.addAttribute("statement", statement)
+                    .addAttribute(
+                            "marksItsEnd",
+                            SettlementFormat.ofWord(file.content().format()).marksItsEnd())
+                    .addAttribute("sections", sections(statement, view));
+        }
+        return "statement";
+    }
+
+    @GetMapping(STATEMENT + ".txt")
+    ResponseEntity<String> download(View view) {
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=statement-" + view.id() + ".txt")
+                .body(StatementText.of(settlements.statement(view.id(), view.since())));
+    }
+
+    @PostMapping("/desk/close/explain")
+    String explain(
+            View view,
+            @RequestParam String reason,
+            HttpServletRequest request,
+            Reader reader,
+            Model model,
+            RedirectAttributes redirect) {
+        // Not a bound list, because Spring would split a single value at its commas.
+        String[] ticked = Objects.requireNonNullElse(request.getParameterValues("difference"), new String[0]);
+        if (ticked.length == 0) {
+            model.addAttribute("reason", reason)
+                    .addAttribute(
+                            Notice.ATTRIBUTE,
+                            Notice.refusal("Nothing was changed. Tick the differences that this explains."));
+            return statement(view, model);
+        }
+        int changed = 0;
+        for (String difference : ticked) {
+            String digest = difference.replaceFirst(" .*", "");
+            try {
+                settlements.explain(
+                        view.id(), difference.substring(digest.length()).strip(), digest, reason, reader.name());
+            } catch (ProblemException refused) {
+                if (!refused.problem().code().equals(SettlementProblem.DIFFERENCE_CHANGED.word())) {
+                    throw refused;
+                }
+                changed++;
+            }
+        }
+        if (changed == 0) {
+            Notice.done(
+                    redirect,
+                    ticked.length == 1 ? "1 difference is explained." : ticked.length + " differences are explained.");
+        } else {
+            Notice.refused(
+                    redirect,
+                    changed + " of " + ticked.length + " had changed meanwhile,"
+                            + " and did not get your explanation. This is the statement as it is now.");
+        }
+        return "redirect:" + view.link();
+    }
+
+    private static List<Section> sections(Statement statement, View view) {
+        boolean isOne = view.kind() != null;
+        int skip = isOne && view.skip() != null ? Math.max(0, view.skip()) : 0;
+        List<Section> sections = new ArrayList<>();
+        for (Count count : statement.counts()) {
+            if (isOne && !count.name().equals(view.kind())) {
+                continue;
+            }
+            List<Difference> rows = statement.differences().stream()
+                    .filter(difference -> difference.name().equals(count.name()))
+                    .skip(skip)
+                    .limit(isOne ? ROWS_OF_ONE_KIND : ROWS_OF_EACH_KIND)
+                    .toList();
+            boolean hasMore = (long) skip + rows.size() < count.count() - count.notListed();
+            View next = new View(view.id(), view.since(), count.name(), isOne ? skip + rows.size() : null);
+            sections.add(new Section(count, rows, hasMore ? next.link() : null));
+        }
+        return sections;
+    }
+}
