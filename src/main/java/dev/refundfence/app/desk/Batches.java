@@ -103,7 +103,7 @@ final class Batches {
                         "/desk/many/clear/returned",
                         "Mark as handled",
                         items(cause).stream()
-                                .map(item -> row("" + item.id(), item, item.provider(), reader))
+                                .map(item -> row("" + item.id(), item, item.scope() + " · " + item.provider(), reader))
                                 .toList(),
                         List.of(),
                         "They leave the list. No money moves, and the books do not change.");
@@ -146,7 +146,10 @@ final class Batches {
         }
         List<Row> rows = items(cause).stream()
                 .map(item -> row(
-                        item.scope() + "/" + item.operationKey() + "/" + item.attempt(), item, item.provider(), reader))
+                        item.scope() + "/" + item.operationKey() + "/" + item.attempt(),
+                        item,
+                        item.scope() + " · " + item.provider(),
+                        reader))
                 .toList();
         List<Choice> choices = together(cause).stream()
                 .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN))

@@ -86,10 +86,11 @@ class DecideController {
             return new BigDecimal(amount).movePointRight(decimals).longValueExact();
         }
 
-        /** Whether the newest resolution is this one, as after a double click. */
-        boolean isStored(Story story, Reader reader) {
+        /** Whether the newest resolution is this one and newer than the page, as after a double click. */
+        boolean isStored(Story story, Instant seen, Reader reader) {
             return story.details().resolutions().reversed().stream()
                     .limit(1)
+                    .filter(last -> last.proposedAt().isAfter(seen))
                     .anyMatch(last -> List.of(last.proposedBy(), last.resolution(), last.evidence(), last.reason())
                             .equals(List.of(reader.name(), resolution, evidence, reason)));
         }
@@ -112,7 +113,7 @@ class DecideController {
         Form form = Form.of(fields);
         Story story = stories.read(scope, key, reader);
         // The fence alone would let this replace a colleague's proposal, which does not raise the attempt.
-        if (!story.after(seen).isEmpty() && !form.isStored(story, reader)) {
+        if (!story.after(seen).isEmpty() && !form.isStored(story, seen, reader)) {
             return changed(story, seen, form, reader);
         }
         try {

@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
@@ -74,7 +75,7 @@ record Summary(String known, String unknown, String next) {
                 Words.of("about", work.reason()),
                 closed || mayBePaid(story)
                         ? "What the customer has received, if anything."
-                        : "When it will be sent. No money has been paid so far.",
+                        : "When it will be sent. This refund has not been paid so far.",
                 work.proposal() == null
                         ? "One of us checks it and decides. Nothing is sent until then."
                         : "We have decided what to do, and a second person must approve it.");
@@ -94,14 +95,19 @@ record Summary(String known, String unknown, String next) {
                     amount + " is accepted. It has not been paid yet.", "When the provider will pay it.", next);
         }
         return refund.providerRefundId() == null
-                ? new Summary(amount + " was sent to the provider. We have no clear answer yet.", WHETHER_PAID, next)
+                ? new Summary(
+                        amount + " is with the provider or on its way there. We have no clear answer yet.",
+                        WHETHER_PAID,
+                        next)
                 : new Summary(
                         amount + " has reached the provider, which has not confirmed it yet.", WHETHER_PAID, next);
     }
 
     /** False only if the provider certainly carried out no send, and has reported no refund. */
     private static boolean mayBePaid(Story story) {
-        return story.details().claims().stream()
+        // A look-up without a recorded send follows a database restore, which may have lost one.
+        return story.refund().nextAction().equals(NextAction.RECONCILE.word())
+                || story.details().claims().stream()
                         .filter(claim -> claim.kind().equals("send") && claim.calledAt() != null)
                         .anyMatch(claim -> !"not_sent".equals(claim.heard()) && !"declined".equals(claim.heard()))
                 || story.details().evidence().stream()

@@ -123,7 +123,7 @@ class DeskDayIT {
                 .isBetween(1500.0, 2000.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
-        ann.follow("Decide together for “Our balance").assertAccessible().picture("many");
+        ann.follow("Decide together for “Our balance").assertAccessible();
         assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
@@ -142,6 +142,7 @@ class DeskDayIT {
                 .type("Reason to pause ledger", "Maintenance until 14:00")
                 .press("Pause ledger");
         ann.open("/desk").assertAccessible().picture("needs-me");
+        ann.open("/desk/many?cause=insufficient_balance").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
         ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").show(1280, ColorScheme.DARK);

@@ -50,7 +50,7 @@ class DeskIT {
         ann.open("/desk").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
                 .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
-                .doesNotContain("No money has been paid");
+                .doesNotContain("has not been paid so far");
 
         ann.follow("Decide")
                 .choose("It was paid")
@@ -207,7 +207,7 @@ class DeskIT {
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
             assertThat(viewer.text())
-                    .contains("Our balance is too low", "No money has been paid")
+                    .contains("Our balance is too low", "has not been paid so far")
                     .doesNotContain("Decide");
             String token = viewer.page.locator("[name=_csrf]").first().inputValue();
 
