@@ -29,6 +29,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class DecideController {
 
     private static final Logger LOG = LoggerFactory.getLogger(DecideController.class);
+    private static final String APPROVED = "The decision is approved and applied.";
 
     private final Stories stories;
     private final ReviewService service;
@@ -85,15 +86,6 @@ class DecideController {
             }
             return new BigDecimal(amount).movePointRight(decimals).longValueExact();
         }
-
-        /** Whether the newest resolution is this one and newer than the page, as after a double click. */
-        boolean isStored(Story story, Instant seen, Reader reader) {
-            return story.details().resolutions().reversed().stream()
-                    .limit(1)
-                    .filter(last -> last.proposedAt().isAfter(seen))
-                    .anyMatch(last -> List.of(last.proposedBy(), last.resolution(), last.evidence(), last.reason())
-                            .equals(List.of(reader.name(), resolution, evidence, reason)));
-        }
     }
 
     @GetMapping("/desk/decide")
@@ -113,7 +105,8 @@ class DecideController {
         Form form = Form.of(fields);
         Story story = stories.read(scope, key, reader);
         // The fence alone would let this replace a colleague's proposal, which does not raise the attempt.
-        if (!story.after(seen).isEmpty() && !form.isStored(story, seen, reader)) {
+        if (!story.after(seen).isEmpty()
+                && !story.hasDecision(reader, seen, form.resolution(), form.evidence(), form.reason())) {
             return changed(story, seen, form, reader);
         }
         try {
@@ -144,6 +137,10 @@ class DecideController {
             RedirectAttributes redirect) {
         Story story = stories.read(fields.getOrDefault("scope", ""), fields.getOrDefault("key", ""), reader);
         String page = "redirect:/desk/refund" + story.query();
+        if (story.isApprovedBy(reader, id)) {
+            Notice.done(redirect, APPROVED);
+            return page;
+        }
         Resolved waiting = story.proposal();
         if (waiting == null || waiting.id() != id || !story.after(seen).isEmpty()) {
             Notice.refused(redirect, "The refund changed after you opened it, so this approval changed nothing.");
@@ -154,7 +151,7 @@ class DecideController {
                     "Resolution {}: {}",
                     id,
                     service.approve(id, effect, reader.name()).status());
-            Notice.done(redirect, "The decision is approved and applied.");
+            Notice.done(redirect, APPROVED);
             return page;
         } catch (ProblemException refused) {
             Notice.refused(redirect, "Nothing was approved. " + Words.refusal(refused, reader));

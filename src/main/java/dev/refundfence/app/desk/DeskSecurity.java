@@ -47,6 +47,9 @@ class DeskSecurity {
     // htmx stops polling at this status.
     static final int STOP_POLLING = 286;
 
+    // In bytes.
+    private static final int LARGEST_LOGIN = 8_192;
+
     private final Sessions sessions;
     private final ErrorPages errors;
     private final boolean allowPlainHttp;
@@ -92,7 +95,7 @@ class DeskSecurity {
                 .addFilterBefore(
                         (request, response, chain) -> {
                             if (admit((HttpServletRequest) request, (HttpServletResponse) response)
-                                    && admitFile((HttpServletRequest) request, (HttpServletResponse) response)) {
+                                    && admitBody((HttpServletRequest) request, (HttpServletResponse) response)) {
                                 serve((HttpServletRequest) request, (HttpServletResponse) response, chain);
                             }
                         },
@@ -120,7 +123,10 @@ class DeskSecurity {
             return false;
         }
         // Links from other sites, such as a ticket, must work. A site on another port could set the CSRF cookie.
-        if (!request.getMethod().equals("GET") && RequestRules.sameOrigin(request) != null) {
+        // A download is costly and is recorded under the reader's name.
+        boolean isPage =
+                request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
+        if (!isPage && RequestRules.sameOrigin(request) != null) {
             errors.write(request, response, ErrorPages.OTHER_SITE);
             return false;
         }
@@ -155,15 +161,20 @@ class DeskSecurity {
         }
     }
 
-    /** The CSRF check reads the whole body, so a stranger's file and one that is too large are refused before it. */
-    private boolean admitFile(HttpServletRequest request, HttpServletResponse response)
+    /** The CSRF check reads the whole body, so a stranger's form and a file that is too large are refused before it. */
+    private boolean admitBody(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        if (!Uploads.isUpload(request)) {
-            return true;
-        }
-        if (!((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()) {
+        long length = request.getContentLengthLong();
+        boolean isLogin =
+                request.getServletPath().matches("/desk/log(in|out)") && length >= 0 && length <= LARGEST_LOGIN;
+        if (!request.getMethod().equals("GET")
+                && !isLogin
+                && !((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()) {
             askForLogin(request, response);
             return false;
+        }
+        if (!Uploads.isUpload(request)) {
+            return true;
         }
         ErrorPages.Failure tooLarge = Uploads.tooLarge(request);
         if (tooLarge != null) {

@@ -40,7 +40,9 @@ class ErrorPages {
             "This connection is not encrypted",
             "Open the desk at its https address. If you did, ask your administrator to set up the proxy as docs/security.md says.");
     static final Failure OTHER_SITE = new Failure(
-            403, "This form came from another site", "Nothing was changed. The desk accepts only its own forms.");
+            403,
+            "This request came from another site",
+            "Nothing was changed. The desk accepts forms and downloads only from its own pages.");
     static final Failure OLD_FORM = new Failure(
             403,
             "This form is out of date",

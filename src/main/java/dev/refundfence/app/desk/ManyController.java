@@ -8,6 +8,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,13 +41,21 @@ class ManyController {
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
     private final Batches batches;
+    private final Stories stories;
     private final WorkList work;
     private final Reviews reviews;
     private final ReviewService service;
     private final UndeliveredEvents events;
 
-    ManyController(Batches batches, WorkList work, Reviews reviews, ReviewService service, UndeliveredEvents events) {
+    ManyController(
+            Batches batches,
+            Stories stories,
+            WorkList work,
+            Reviews reviews,
+            ReviewService service,
+            UndeliveredEvents events) {
         this.batches = batches;
+        this.stories = stories;
         this.work = work;
         this.reviews = reviews;
         this.service = service.forBulk();
@@ -56,14 +65,15 @@ class ManyController {
     /** What became of one refund. */
     record Result(String scope, String key, boolean good, String text) {}
 
-    /** The form's fields. {@code selected}: the values of {@link Batches.Row}. */
-    record Form(String cause, List<String> selected, String resolution, String evidence, String reason) {
+    /** The form's fields. {@code selected}: the values of {@link Batches.Row}; {@code seen}: when the list was read. */
+    record Form(String cause, Instant seen, List<String> selected, String resolution, String evidence, String reason) {
 
-        static Form of(String cause, MultiValueMap<String, String> fields) {
+        static Form of(String cause, Instant seen, MultiValueMap<String, String> fields) {
             UnaryOperator<String> field = name ->
                     Objects.requireNonNullElse(fields.getFirst(name), "").strip();
             return new Form(
                     cause,
+                    seen,
                     fields.getOrDefault("selected", List.of()),
                     field.apply("resolution"),
                     field.apply("evidence"),
@@ -90,12 +100,17 @@ class ManyController {
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
             Reader reader) {
-        return page(new Form(cause, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
+        return page(new Form(cause, work.now(), List.of(only), "", "", ""), reader)
+                .addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
-    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
-        Form form = Form.of(cause, fields);
+    ModelAndView decide(
+            @RequestParam String cause,
+            @RequestParam Instant seen,
+            @RequestParam MultiValueMap<String, String> fields,
+            Reader reader) {
+        Form form = Form.of(cause, seen, fields);
         return orAgain(form, reader, () -> {
             List<MatchResult> refunds = form.read(REFUND);
             if (Batches.together(cause).stream().noneMatch(offer -> offer.word().equals(form.resolution()))) {
@@ -112,11 +127,11 @@ class ManyController {
     private Result decideOne(MatchResult refund, Form form, Reader reader) {
         return result(refund.group(1), refund.group(2), reader, () -> {
             RefundKey key = Stories.key(refund.group(1), refund.group(2));
-            // A colleague's proposal changes the cause, but not the attempt.
-            WorkList.Item now = work.find(key);
-            if (now == null || !now.cause().equals(form.cause())) {
-                throw StrictJson.invalid("it was decided or has changed after you opened the list");
-            }
+            Story story = stories.read(refund.group(1), refund.group(2), reader);
+            requireUnchanged(
+                    story,
+                    form,
+                    story.hasDecision(reader, form.seen(), form.resolution(), form.evidence(), form.reason()));
             return service.resolve(
                     key,
                     new ResolutionBody(
@@ -132,18 +147,18 @@ class ManyController {
     }
 
     @PostMapping("/desk/many/approve")
-    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, Reader reader) {
-        Form form = Form.of(WorkList.PROPOSED, fields);
+    ModelAndView approve(
+            @RequestParam Instant seen, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
+        Form form = Form.of(WorkList.PROPOSED, seen, fields);
         return orAgain(form, reader, () -> {
             Map<Long, String> effects = new HashMap<>();
             form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
-                    .map(proposal -> result(
-                            proposal.scope(),
-                            proposal.operationKey(),
-                            reader,
-                            () -> service.approve(
-                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name())))
+                    .map(proposal -> result(proposal.scope(), proposal.operationKey(), reader, () -> {
+                        Story story = stories.read(proposal.scope(), proposal.operationKey(), reader);
+                        requireUnchanged(story, form, story.isApprovedBy(reader, proposal.id()));
+                        return service.approve(proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name());
+                    }))
                     .toList());
         });
     }
@@ -151,10 +166,11 @@ class ManyController {
     @PostMapping("/desk/many/clear/{cause:returned|orphans|events}")
     ModelAndView clear(
             @PathVariable String cause,
+            @RequestParam Instant seen,
             @RequestParam MultiValueMap<String, String> fields,
             Reader reader,
             RedirectAttributes redirect) {
-        Form form = Form.of(cause, fields);
+        Form form = Form.of(cause, seen, fields);
         return orAgain(form, reader, () -> {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
@@ -171,9 +187,18 @@ class ManyController {
             LOG.info("{} of {} were cleared by {}", done, cause, reader.name());
             int skipped = form.selected().size() - done;
             Notice.done(
-                    redirect, done + " done." + (skipped == 0 ? "" : " " + skipped + " had already left the list."));
+                    redirect,
+                    form.selected().size() + " done."
+                            + (skipped == 0 ? "" : " " + skipped + " of them had left the list already."));
             return new ModelAndView("redirect:/desk");
         });
+    }
+
+    /** {@code isRepeated}: the change is this very form's, and the service gives its result again. */
+    private static void requireUnchanged(Story story, Form form, boolean isRepeated) {
+        if (!isRepeated && !story.after(form.seen()).isEmpty()) {
+            throw StrictJson.invalid("it was decided or has changed after you opened the list");
+        }
     }
 
     private static List<Long> ids(Form form) {

@@ -128,7 +128,12 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             Reader reader,
             RedirectAttributes redirect) {
-        if (!seen.equals(controls.of(provider).changedAt())) {
+        ProviderControl now = controls.of(provider);
+        if (!now.sendsPaused() && reader.name().equals(now.changedBy())) {
+            Notice.done(redirect, "Sends to " + provider + " have resumed.");
+            return "redirect:/desk/providers";
+        }
+        if (!seen.equals(now.changedAt())) {
             Notice.refused(redirect, "Nothing was changed. Sends were paused or resumed after you opened the page.");
             return "redirect:/desk/providers";
         }

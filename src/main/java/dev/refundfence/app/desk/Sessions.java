@@ -1,20 +1,26 @@
 package dev.refundfence.app.desk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.DeskSessions;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts, checks and ends sessions. The cookie is {@code name:random}. A session holds no roles: they are read from the
+ * Starts, checks and ends sessions. The cookie is a random token and its MAC under the operator's configured password, so a made-up one costs no query. A session holds no roles: they are read from the
  * configuration for each request. It ends when the operator is removed or gets another password. Thread-safe.
  */
 final class Sessions {
@@ -39,19 +45,19 @@ final class Sessions {
     String start(Operator operator) {
         byte[] token = new byte[32];
         random.nextBytes(token);
-        String cookie = operator.name() + ":" + HexFormat.of().formatHex(token);
-        store.start(id(cookie, operator), operator.name());
+        String cookie = cookie(HexFormat.of().formatHex(token), operator);
+        store.start(Sha256.hex(cookie), operator.name());
         return cookie;
     }
 
     /** The session's operator; null if there is no session or it has ended. {@code isUse}: false for a page's own polling. */
     @Nullable
     Operator check(String cookie, boolean isUse) {
-        Operator operator = named(cookie);
+        Operator operator = owner(cookie);
         if (operator == null) {
             return null;
         }
-        String id = id(cookie, operator);
+        String id = Sha256.hex(cookie);
         Duration idle = store.idleTime(id);
         if (idle == null || idle.compareTo(idleTimeout) > 0) {
             return null;
@@ -63,9 +69,9 @@ final class Sessions {
     }
 
     void end(String cookie) {
-        Operator operator = named(cookie);
+        Operator operator = owner(cookie);
         if (operator != null) {
-            store.end(id(cookie, operator));
+            store.end(Sha256.hex(cookie));
         }
     }
 
@@ -78,14 +84,22 @@ final class Sessions {
         }
     }
 
-    private @Nullable Operator named(String cookie) {
+    private @Nullable Operator owner(String cookie) {
+        String token = cookie.split(":", 2)[0];
         return operators.stream()
-                .filter(operator -> cookie.startsWith(operator.name() + ":"))
+                .filter(operator ->
+                        MessageDigest.isEqual(cookie(token, operator).getBytes(UTF_8), cookie.getBytes(UTF_8)))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static String id(String cookie, Operator operator) {
-        return Sha256.hex(cookie + " " + operator.password());
+    private static String cookie(String token, Operator operator) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(operator.password().getBytes(UTF_8), "HmacSHA256"));
+            return token + ":" + HexFormat.of().formatHex(mac.doFinal((operator.name() + " " + token).getBytes(UTF_8)));
+        } catch (GeneralSecurityException everyJdkHasIt) {
+            throw new IllegalStateException(everyJdkHasIt);
+        }
     }
 }

@@ -4,27 +4,32 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** Reads a refund's {@link Story}. Thread-safe. */
 @Component
 final class Stories {
 
-    private static final int MOST_OUTSIDE = 20;
+    private static final int MOST_OTHERS = 20;
 
     private final RefundQueries refunds;
     private final Payments payments;
     private final WorkList work;
     private final ProviderControls controls;
+    private final ServerIdentity server;
 
-    Stories(RefundQueries refunds, Payments payments, WorkList work, ProviderControls controls) {
+    Stories(RefundQueries refunds, Payments payments, WorkList work, ProviderControls controls, ServerIdentity server) {
+        this.server = server;
         this.refunds = refunds;
         this.payments = payments;
         this.work = work;
@@ -39,16 +44,24 @@ final class Stories {
             throw notFound();
         }
         Background background = refunds.background(key);
+        RefundDetails.Refund refund = details.refund();
+        List<Timeline.Event> others = Timeline.others(
+                details,
+                refunds.list(new RefundQueries.Page(
+                                key.scope(), null, refund.paymentId(), null, null, null, null, MOST_OTHERS))
+                        .items(),
+                payments.outsideMoney(key.scope(), refund.paymentId(), MOST_OTHERS),
+                reader);
+        boolean mayHaveLostSend =
+                !RefundState.of(refund.state()).isClosed() && (server.isNew() || refunds.mayHaveLostSend(key));
         return new Story(
                 details,
                 background,
                 work.find(key),
-                controls.of(details.refund().provider()).sendsPaused(),
-                Timeline.of(
-                        details,
-                        background,
-                        payments.outsideMoney(key.scope(), details.refund().paymentId(), MOST_OUTSIDE),
-                        reader));
+                controls.of(refund.provider()).sendsPaused(),
+                mayHaveLostSend,
+                others,
+                Timeline.of(details, background, others, reader));
     }
 
     static RefundKey key(String scope, String operationKey) {

@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param work its entry in "Needs me"; null if it waits for nobody
  * @param isPaused whether its provider's sends are paused
+ * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
+ * @param others the events about other money from the same payment
  */
 record Story(
         RefundDetails details,
         Background background,
         @Nullable Item work,
         boolean isPaused,
+        boolean mayHaveLostSend,
+        List<Event> others,
         List<Event> events) {
 
     public Refund refund() {
@@ -43,6 +47,25 @@ record Story(
 
     public boolean isHeld() {
         return work != null && work.reason().startsWith(WorkList.HELD);
+    }
+
+    /** Whether the reader may be about to pay a debt that other money has settled. */
+    public boolean needsWarning() {
+        return !others.isEmpty() && (isUnpaid() || work != null);
+    }
+
+    /** Whether its newest resolution is the reader's, says this, and is newer than their page, as after a double click. */
+    boolean hasDecision(Reader reader, Instant seen, String resolution, String evidence, String reason) {
+        return details.resolutions().reversed().stream()
+                .limit(1)
+                .filter(last -> last.proposedAt().isAfter(seen))
+                .anyMatch(last -> List.of(last.proposedBy(), last.resolution(), last.evidence(), last.reason())
+                        .equals(List.of(reader.name(), resolution, evidence, reason)));
+    }
+
+    boolean isApprovedBy(Reader reader, long proposal) {
+        return details.resolutions().stream()
+                .anyMatch(decided -> decided.id() == proposal && reader.name().equals(decided.approvedBy()));
     }
 
     /** The state, as its badge shows it. */
@@ -67,10 +90,12 @@ record Story(
         return isUnpaid() && !passed(Cause.REFUSED) ? List.of(Resolution.PAID_ANOTHER_WAY) : List.of();
     }
 
-    /** Whether it has ended without the customer getting the money from it. */
+    /** Whether it has ended without the customer getting the money, from it or by a dispute. */
     public boolean isUnpaid() {
         RefundState state = RefundState.of(refund().state());
-        return (state == RefundState.FAILED || state == RefundState.RETURNED) && !passed(Cause.PAID_ANOTHER_WAY);
+        return (state == RefundState.FAILED || state == RefundState.RETURNED)
+                && !passed(Cause.PAID_ANOTHER_WAY)
+                && !"dispute_lost".equals(refund().failureCode());
     }
 
     /** Whether its state was ever changed for this cause. */

@@ -21,6 +21,12 @@ record Summary(String known, String unknown, String next) {
         String closed = reader.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                 .replace(' ', '\u00a0');
         Item work = story.work();
+        if (story.mayHaveLostSend()) {
+            return new Summary(
+                    amount + " is accepted. After a technical fault our record of it may be incomplete.",
+                    WHETHER_PAID,
+                    "We check with the provider before anything is sent.");
+        }
         if (work != null && story.isHeld()) {
             return new Summary(
                     Words.of("about", work.reason()),
@@ -42,16 +48,25 @@ record Summary(String known, String unknown, String next) {
                 new Summary(
                         amount + " was not made: " + Words.of("failure", String.valueOf(refund.failureCode())) + ".",
                         NOTHING_OPEN,
-                        "It is not tried again. If the money is still owed, a new refund is needed.");
+                        "It is not tried again." + stillOwed(story));
             case RETURNED ->
                 new Summary(
                         Words.of("about", WorkList.RETURNED),
                         "Whether the card or account can still receive money.",
-                        "It is not sent again. If the money is still owed, we need a new refund or another way to pay.");
+                        "It is not sent again." + stillOwed(story));
             case CANCELLED ->
                 new Summary(amount + " was cancelled on " + closed + ", before it was sent.", NOTHING_OPEN, "Nothing.");
             case READY, RUNNING, MANUAL_REVIEW -> onItsWay(story, amount, reader);
         };
+    }
+
+    private static String stillOwed(Story story) {
+        if (!story.isUnpaid()) {
+            return "";
+        }
+        return story.others().isEmpty()
+                ? " If the money is still owed, we need a new refund or another way to pay."
+                : " It may have been replaced by other money from the same payment, which we check before paying more.";
     }
 
     private static Summary refunded(Refund refund, String closed, Reader reader) {

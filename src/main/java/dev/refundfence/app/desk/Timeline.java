@@ -47,7 +47,7 @@ final class Timeline {
     }
 
     /** Oldest first, and never empty. */
-    static List<Event> of(RefundDetails details, Background background, List<StoredEntry> outside, Reader reader) {
+    static List<Event> of(RefundDetails details, Background background, List<Event> others, Reader reader) {
         Timeline line = new Timeline(details, reader);
         Refund refund = details.refund();
         line.add(
@@ -61,7 +61,7 @@ final class Timeline {
         for (int i = 0; i < evidence.size(); i++) {
             line.answer(evidence.get(i), i >= evidence.size() - MOST_PAYLOADS);
         }
-        outside.forEach(line::outside);
+        line.events.addAll(others);
         details.resolutions().forEach(line::decision);
         details.approvals()
                 .forEach(decided -> line.add(
@@ -77,6 +77,24 @@ final class Timeline {
                     background.handledBy() + " handled the return",
                     background.handledHow());
         }
+        return line.shortened();
+    }
+
+    /** What else has left the payment: its later refunds, unless they ended unpaid, and money given back in other ways. */
+    static List<Event> others(RefundDetails details, List<Refund> ofPayment, List<StoredEntry> outside, Reader reader) {
+        Timeline line = new Timeline(details, reader);
+        for (Refund other : ofPayment) {
+            if (other.createdAt().isAfter(details.refund().createdAt())
+                    && !other.state().matches("failed|cancelled|returned")) {
+                line.add(
+                        other.createdAt(),
+                        "warn",
+                        "A later refund of this payment was asked for",
+                        reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey()
+                                + (other.state().equals("succeeded") ? " · refunded" : " · still open"));
+            }
+        }
+        outside.forEach(line::outside);
         return line.shortened();
     }
 

@@ -131,7 +131,7 @@ class DeskDayIT {
                         .press("Approve the selected")
                         .text())
                 .contains("40 of 40 saved");
-        assertThat(bob.page.reload().status()).as("the approvals are replayed").isEqualTo(200);
+        assertThat(bob.page.reload().text()).as("the approvals are replayed").contains("40 of 40 saved");
 
         keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
         assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).hasSize(1));

@@ -7,6 +7,7 @@ import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
 import dev.refundfence.refund.Money;
+import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,7 +95,13 @@ class DeskIT {
         assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
         assertThat(scene.moved("desk-both")).isEmpty();
 
-        decide(ann.follow("Record a payment by another way"), "We paid it another way", SAVE);
+        scene.shop.refunds().request(RefundOrder.of("desk-shop", "desk-anew", "pay-desk-both", 700, "EUR"));
+        scene.shop.awaitState("desk-anew", "succeeded");
+        assertThat(ann.open(scene.page("refund", "desk-both"))
+                        .follow("Record a payment by another way")
+                        .text())
+                .contains("the customer may have this money already", "€7.00 · desk-anew · refunded");
+        decide(ann, "We paid it another way", SAVE);
         assertThat(bob.open(scene.page("refund", "desk-both"))
                         .press("Approve: close €15.00")
                         .text())
@@ -113,7 +120,19 @@ class DeskIT {
                 .contains("this approval changed nothing", "What changed", "Approve: send €15.00");
         assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
 
+        Object form =
+                ann.page.evaluate("new URLSearchParams(new FormData(document.querySelector('main form'))).toString()");
         ann.press("Approve: send");
+        assertThat(ann.page
+                        .request()
+                        .post(
+                                scene.stack.applicationUrl() + "/desk/approve",
+                                RequestOptions.create()
+                                        .setHeader("Content-Type", "application/x-www-form-urlencoded")
+                                        .setData("" + form))
+                        .text())
+                .as("a second click")
+                .contains("approved and applied");
         scene.shop.awaitState("desk-stale", "succeeded");
         assertThat(scene.moved("desk-stale")).containsExactly(1500L);
     }
@@ -138,6 +157,7 @@ class DeskIT {
         assertThat(ann.toggle("desk-many-1").press("Approve the selected").text())
                 .contains("1 of 1 saved");
         scene.shop.awaitState("desk-many-1", "succeeded");
+        assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
     }
@@ -154,7 +174,9 @@ class DeskIT {
                     .contains("It has not been paid yet", "are paused");
 
             ann.open("/desk").follow("Sends to stripe are paused").assertAccessible();
-            assertThat(ann.text()).contains("second-operator", "their outage", "On their way 1");
+            assertThat(ann.text())
+                    .contains("second-operator", "their outage")
+                    .containsPattern("stripe Paused.* On their way [1-9]");
             assertThat(ann.type("Reason to resume stripe", "it is over")
                             .press("Resume stripe")
                             .text())

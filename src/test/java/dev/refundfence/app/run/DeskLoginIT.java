@@ -84,6 +84,34 @@ class DeskLoginIT {
         }
     }
 
+    @Test
+    void another_site_starts_no_download_and_a_stranger_sends_no_large_form() {
+        try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
+            RequestOptions large = RequestOptions.create()
+                    .setForm(FormData.create().set("name", "n".repeat(9_000)))
+                    .setMaxRedirects(0);
+            assertThat(ann.page
+                            .request()
+                            .post(stack.applicationUrl() + "/desk/login", large)
+                            .status())
+                    .as("sent back before the CSRF check reads it")
+                    .isEqualTo(303);
+
+            ann.logIn(stack.operators().first());
+            RequestOptions foreign = RequestOptions.create().setHeader("Sec-Fetch-Site", "cross-site");
+            assertThat(ann.page
+                            .request()
+                            .get(stack.applicationUrl() + "/desk/find.csv", foreign)
+                            .status())
+                    .isEqualTo(403);
+            assertThat(ann.page
+                            .request()
+                            .get(stack.applicationUrl() + "/desk/find", foreign)
+                            .status())
+                    .isEqualTo(200);
+        }
+    }
+
     private static String chooseZone(DeskBrowser person, String token, String origin) {
         return person.page
                 .request()

@@ -17,6 +17,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
@@ -137,6 +138,12 @@ public final class RefundQueries {
             @Nullable String handledBy,
             @Nullable String handledHow,
             @Nullable Instant handledAt) {}
+
+    /** Whether a send of this stored refund may be among the commits lost with a database server that has been replaced. */
+    public boolean mayHaveLostSend(RefundKey key) {
+        return transactions.read(sql -> LostCommits.needsLookUp(
+                sql, Objects.requireNonNull(Jobs.find(sql, key)).getId()));
+    }
 
     /** The background of a refund that is stored. */
     public Background background(RefundKey key) {

@@ -113,6 +113,11 @@ public final class WorkList {
                 .orElse(null);
     }
 
+    /** The database's time, with which a refund's events can be compared. */
+    public Instant now() {
+        return transactions.read(DatabaseClock::read);
+    }
+
     /** The whole list, summed by cause and currency. */
     public List<Total> totals() {
         return transactions.read(sql -> sql.select(CAUSE, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
