@@ -21,6 +21,12 @@ CREATE INDEX ix_review_resolutions_approved ON review_resolutions (approved_at);
 CREATE INDEX ix_dismissed_orphans_at ON dismissed_orphans (at);
 CREATE INDEX ix_handled_returns_at ON handled_returns (at);
 CREATE INDEX ix_refund_approvals_at ON refund_approvals (at);
+-- Its filters, on the two tables that grow most.
+CREATE INDEX ix_operator_actions_operator ON operator_actions (operator, at);
+CREATE INDEX ix_operator_actions_action ON operator_actions (action, at);
+CREATE INDEX ix_operator_actions_refund ON operator_actions (scope, operation_key);
+CREATE INDEX ix_review_resolutions_proposer ON review_resolutions (proposed_by, proposed_at);
+CREATE INDEX ix_review_resolutions_approver ON review_resolutions (approved_by, approved_at);
 
 -- Until now only an event's row had its last redrive, and that row is deleted in time.
 /* [jooq ignore start] */

@@ -128,6 +128,8 @@ class DeskAskIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void file_is_previewed_and_only_its_accepted_lines_are_asked_for_once() {
         List.of("order-8101", "order-8102").forEach(payment -> shop.capture(payment, 5_000, "EUR"));
         shop.capture("order-8103", 9_000, "JPY");
@@ -172,6 +174,8 @@ class DeskAskIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void file_that_is_too_large_or_has_other_columns_is_refused_as_a_whole() {
         assertThat(upload("x".repeat(70_000)).text()).contains("up to 60 KB");
         assertThat(upload("key,<img src=x>\n1,2").assertAccessible().text())

@@ -133,6 +133,8 @@ class DeskFindIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void one_field_finds_a_refund_without_javascript_and_filters_narrow_it() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             ann.open("/desk/find?q=7401+2345+6789+0123+4567+890").enter(SharedStack.VIEWER);
@@ -147,6 +149,8 @@ class DeskFindIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void payment_shows_where_its_money_went_and_scripts_stay_text() {
         owner.write(sql -> OutsideMoney.put(
                 sql,
@@ -192,6 +196,8 @@ class DeskFindIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("desk")
     void what_an_operator_did_over_the_api_is_listed_filtered_and_exported() throws IOException {
         var operator = stack.operators().first();
         RestClient.create(stack.applicationUrl())
