@@ -287,6 +287,8 @@
                     <!-- Part of Temporal's API, in the versions that Temporal chooses. -->
                     <dependency>io.grpc:*</dependency>
                     <dependency>com.google.protobuf:*</dependency>
+                    <!-- Part of the store's API: the application ships it, and only its tests name it. -->
+                    <dependency>org.jooq:jooq</dependency>
                   </ignoredDependencies>
                 </configuration>
               </execution>

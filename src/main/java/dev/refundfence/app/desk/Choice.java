@@ -22,6 +22,9 @@ record Choice(String word, String title, String money, String books, boolean nee
 
     /** The resolutions to offer for this reason, the safest first. The store checks again what is allowed. */
     static List<Resolution> offeredFor(String reason) {
+        if (reason.equals(OpenReview.TRANSFER_UNAPPROVED)) {
+            return List.of(Resolution.PAID_ANOTHER_WAY, Resolution.DISMISS);
+        }
         if (Stream.of(ReviewReason.values()).anyMatch(review -> review.word().equals(reason))) {
             return List.of(
                     Resolution.LOOK_UP_AGAIN,
@@ -36,7 +39,6 @@ record Choice(String word, String title, String money, String books, boolean nee
         return switch (reason) {
             case OpenReview.SUCCEEDED_AFTER_FAILED -> List.of(Resolution.CONFIRM_SUCCEEDED);
             case OpenReview.PAID_BOTH_WAYS -> List.of(Resolution.CONFIRM_SUCCEEDED, Resolution.DISMISS);
-            case OpenReview.TRANSFER_UNAPPROVED -> List.of(Resolution.PAID_ANOTHER_WAY, Resolution.DISMISS);
             default -> List.of();
         };
     }

@@ -13,6 +13,7 @@ import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,13 @@ record Story(
 
     public List<Resolution> offered() {
         if (work != null && !work.reason().equals(WorkList.RETURNED)) {
-            return Choice.offeredFor(work.reason());
+            List<Resolution> offered = Choice.offeredFor(work.reason());
+            // A review outlasts its dismissed transfer, and a look-up continues it.
+            return RefundState.of(refund().state()) == RefundState.MANUAL_REVIEW
+                    ? Stream.concat(Stream.of(Resolution.LOOK_UP_AGAIN), offered.stream())
+                            .distinct()
+                            .toList()
+                    : offered;
         }
         return isUnpaid() && !passed(Cause.REFUSED) ? List.of(Resolution.PAID_ANOTHER_WAY) : List.of();
     }

@@ -37,6 +37,12 @@ class WordsTest {
         }
     }
 
+    @Test
+    void an_unapproved_transfer_can_be_dismissed_and_offers_no_send() {
+        assertThat(Choice.offeredFor(ReviewReason.TRANSFER_UNAPPROVED.word()))
+                .containsExactly(Resolution.PAID_ANOTHER_WAY, Resolution.DISMISS);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
