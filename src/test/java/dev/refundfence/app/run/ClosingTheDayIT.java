@@ -83,14 +83,14 @@ class ClosingTheDayIT {
 
     @Test
     void refund_made_in_the_dashboard_is_booked_and_then_no_difference() throws IOException {
-        capture("dashboard");
-        STRIPE.refundByHand("pi_dashboard", 700);
-        Path report = report("dashboard", "refund", "-7.00");
+        capture("inreport");
+        STRIPE.refundByHand("pi_inreport", 700);
+        Path report = report("inreport", "refund", "-7.00");
 
         SHOP.awaitZero(
                 "open differences", () -> refunds("reconcile", "stripe", report).endsWith("exit 0") ? 0 : 1);
 
-        assertThat(refunds("orphans", "--json")).doesNotContain("\"" + id("dashboard") + "\"");
+        assertThat(refunds("orphans", "--json")).doesNotContain("\"" + id("inreport") + "\"");
         assertThat(SHOP.differences()).isEmpty();
     }
 

@@ -9,6 +9,7 @@ import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -60,8 +61,9 @@ public class WorkListTest {
         ExpectedVersion failed = store.closedAsFailed();
         store.rows.sendsWereBegun(failed.jobId(), "2 HOUR");
         store.resolutions.propose(proposal(failed, Resolution.PAID_ANOTHER_WAY));
-        store.resolutions.applyAlone(new Proposal(
+        var newer = (ResolutionAnswer.AwaitingApproval) store.resolutions.propose(new Proposal(
                 failed, Resolution.PAID_ANOTHER_WAY, new Proposal.Grounds("transfer 2", "closed"), null, "bob"));
+        store.resolutions.approve(newer.id(), "ann");
 
         store.evidenceArrived(failed.jobId(), new ProviderOutcome.Succeeded("pr-late"), false);
 
