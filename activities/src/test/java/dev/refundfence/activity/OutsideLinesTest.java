@@ -4,6 +4,7 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
@@ -84,6 +85,22 @@ public class OutsideLinesTest {
         books.lookUp();
 
         assertThat(entries()).containsExactly("booked 3000");
+    }
+
+    @Test
+    void our_refund_that_was_first_heard_of_as_failed_is_not_taken_for_one_made_elsewhere() {
+        long job = books.register().accept(3_000);
+        DashboardProvider.Refund ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        ours.status = Status.FAILED;
+        books.turn(job);
+        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getProviderRefundId()).isNull();
+
+        books.tell(provider.event("late", ours, Status.SUCCEEDED, DashboardProvider.Form.WITHOUT_KEY));
+        books.importLine(line(ours.id, provider.name));
+
+        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.turn(job)).isEqualTo(ClaimAnswer.Result.CLAIMED);
     }
 
     private static ReportedRefund line(String id, String... paymentIds) {

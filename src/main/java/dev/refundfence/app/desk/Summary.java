@@ -77,7 +77,11 @@ record Summary(String known, String unknown, String next) {
         String unknown = "When it shows on the customer's statement. For a card, that can take ten working days.";
         String next = "Nothing more is needed from us.";
         return refund.bankReference() == null
-                ? new Summary(known, unknown + " The provider has not given us a bank reference.", next)
+                ? new Summary(
+                        known,
+                        unknown + " The provider has not given us a bank reference.",
+                        next
+                                + " If the customer's bank wants a number, ask the provider for the ARN, and quote its refund id.")
                 : new Summary(
                         known,
                         unknown,

@@ -115,7 +115,9 @@ public final class CsvFile implements Closeable {
         }
         if (cells.size() != header.size()) {
             return "it has " + cells.size() + " columns and the header has " + header.size()
-                    + "; a field that contains the delimiter needs quotes around it";
+                    + (cells.size() < header.size()
+                            ? "; if it is the last line, the file is cut off"
+                            : "; a field that contains the delimiter needs quotes around it");
         }
         for (int i = 0; i < cells.size(); i++) {
             if (header.get(i).isEmpty() && !cells.get(i).isBlank()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fields {
 
-    private static final String AS_DOWNLOADED =
+    static final String AS_DOWNLOADED =
             "; bring the file as it was downloaded, because a spreadsheet changes such values when it saves";
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");

@@ -27,7 +27,15 @@ final class PlainReport extends Report {
                 row.number(),
                 row.optional("provider_key"),
                 Fields.id(row, "provider_refund_id"),
-                new Money(row.whole("amount_minor"), row.text("currency")),
+                new Money(minor(row), row.text("currency")),
                 SettlementLine.Status.of(row.text("status")));
+    }
+
+    private static long minor(CsvRow row) {
+        try {
+            return row.whole("amount_minor");
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(wrong.getMessage() + Fields.AS_DOWNLOADED, wrong);
+        }
     }
 }

@@ -200,8 +200,8 @@ public final class Settlements {
         try (CsvFile csv = upload.csv()) {
             FileCheck check = new FileCheck(csv, account);
             if (refunds != null && refunds != check.payouts()) {
-                throw new IllegalArgumentException(
-                        "it has " + check.payouts() + " refunds, and you expect " + refunds + ". Download it again");
+                throw new IllegalArgumentException("it has " + check.payouts() + " refunds, and you expect " + refunds
+                        + " (returns do not count). Download it again");
             }
             return check;
         } catch (IllegalArgumentException wrong) {

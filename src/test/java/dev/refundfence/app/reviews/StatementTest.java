@@ -63,6 +63,22 @@ class StatementTest {
     }
 
     @Test
+    void refund_that_came_back_before_it_was_booked_is_named_as_ours() throws SQLException {
+        book("early", "failed", TEN_EUROS, 3);
+        fixture.sql.sql("""
+                INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, job_id, outcome,
+                    provider_refund_id, status_word, payload, heard_at)
+                SELECT provider, provider_account, 'lookup/early', 'lookup', TRUE, id, 'failed', 're_early', 'failed', '{}', created_at
+                FROM refund_jobs WHERE provider = 'cards' AND operation_key = 'early'""").update();
+
+        long file = bring(refund("txn_early", "early", 3) + back("txn_early_back", "early", "10.00"));
+
+        assertThat(differences(file, "early")).containsExactly("came_back");
+        assertThat(statement(file, "").required("differences").findValuesAsString("operation_key"))
+                .contains("early");
+    }
+
+    @Test
     void overlapping_reports_are_not_twice_but_a_second_entry_in_another_file_is() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
         long balance = bring(refund("txn_lap", "lap", 3));

@@ -243,9 +243,12 @@ public final class EvidenceInbox {
         Long byKey = about.providerKey() == null
                 ? null
                 : find(sql, source, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
-        return byKey != null || about.providerRefundId() == null
-                ? byKey
-                : find(sql, source, REFUND_JOBS.PROVIDER_REFUND_ID.eq(about.providerRefundId()));
+        String id = about.providerRefundId();
+        if (byKey != null || id == null) {
+            return byKey;
+        }
+        Long byId = find(sql, source, REFUND_JOBS.PROVIDER_REFUND_ID.eq(id));
+        return byId != null ? byId : ObservationLog.failedAs(sql, source.provider(), source.account(), id);
     }
 
     private static @Nullable Long find(DSLContext sql, EvidenceSource source, Condition named) {

@@ -12,6 +12,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.ReportedRefundsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.payment.OutsideMoney.Entry;
 import dev.refundfence.store.payment.OutsideMoney.Kind;
 import dev.refundfence.store.payment.OutsideMoney.State;
@@ -219,10 +220,11 @@ public record ReportedRefunds(DSLContext sql, String provider, String account) {
     /** Whether a refund of ours has this provider id. */
     public boolean isOurs(String providerRefundId) {
         return sql.fetchExists(
-                REFUND_JOBS,
-                REFUND_JOBS.PROVIDER.eq(provider),
-                REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
-                REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId));
+                        REFUND_JOBS,
+                        REFUND_JOBS.PROVIDER.eq(provider),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
+                        REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                || ObservationLog.failedAs(sql, provider, account, providerRefundId) != null;
     }
 
     /** Takes the provider's own description into a locked row, and reverses what a hint has counted on another payment. */

@@ -9,6 +9,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.schema.tables.records.OutsideMoneyRecord;
+import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.payment.OutsideMoney;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ record Books(DSLContext sql, String provider, String account) {
             Money amount,
             @Nullable Instant bookedAt) {}
 
-    /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else among those made outside. */
+    /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else by a proof of failure, else among those made outside. */
     Map<String, Refund> of(List<SettlementLine> lines) {
         Map<String, Refund> found = jobs(
                 REFUND_JOBS.PROVIDER_REFUND_ID,
@@ -73,6 +74,11 @@ record Books(DSLContext sql, String provider, String account) {
                 found.putIfAbsent(line.providerRefundId(), refund);
             }
         }
+        jobs(
+                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
+                        ObservationLog.failures(provider, account),
+                        left.stream().map(SettlementLine::providerRefundId).collect(Collectors.toSet()))
+                .forEach(found::putIfAbsent);
         outside(left).forEach(found::putIfAbsent);
         return found;
     }
