@@ -7,7 +7,6 @@ import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.store.intake.IntakePreview;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Approvals.Waiting;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,12 +126,13 @@ public final class ApprovalService {
         if (lines.isEmpty() || lines.size() > MOST_LINES || lines.stream().anyMatch(Objects::isNull)) {
             throw StrictJson.invalid("refunds must be a list of 1 to " + MOST_LINES + " objects");
         }
-        IntakePreview preview = intake.preview();
+        Function<RefundRequest, @Nullable AcceptAnswer> answer =
+                dryRun ? intake.preview(requests(lines))::next : request -> accept(request, operator);
         Set<RefundKey> keys = new HashSet<>();
         List<LineResult> results = new ArrayList<>();
         Map<String, Long> sums = new TreeMap<>();
         for (Line line : lines) {
-            LineResult result = ask(line, keys, request -> dryRun ? preview.next(request) : accept(request, operator));
+            LineResult result = ask(line, keys, answer);
             results.add(result);
             if (result.status().equals(ACCEPTED)) {
                 sums.merge(line.currency(), line.amountMinor(), Long::sum);
@@ -148,9 +149,16 @@ public final class ApprovalService {
         return answer;
     }
 
-    private static LineResult ask(
-            Line line, Set<RefundKey> keys, Function<RefundRequest, @Nullable AcceptAnswer> intake) {
-        RefundOrder order = new RefundOrder(
+    private static List<RefundRequest> requests(List<Line> lines) {
+        return lines.stream()
+                .flatMap(line -> RefundOrders.parse(order(line)) instanceof RefundOrders.Parsed(RefundRequest request)
+                        ? Stream.of(request)
+                        : Stream.empty())
+                .toList();
+    }
+
+    private static RefundOrder order(Line line) {
+        return new RefundOrder(
                 line.scope(),
                 line.operationKey(),
                 line.paymentId(),
@@ -159,7 +167,11 @@ public final class ApprovalService {
                 line.reason(),
                 null,
                 null);
-        return switch (RefundOrders.parse(order)) {
+    }
+
+    private static LineResult ask(
+            Line line, Set<RefundKey> keys, Function<RefundRequest, @Nullable AcceptAnswer> intake) {
+        return switch (RefundOrders.parse(order(line))) {
             case RefundOrders.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
             case RefundOrders.Parsed(RefundRequest request) ->
                 keys.add(request.key())

@@ -7,7 +7,6 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.DailyTotalsRecord;
-import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -34,14 +33,9 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
     }
 
-    /** What {@link #count} would say after {@code earlier} more minor units. Changes nothing. */
-    AcceptAnswer.@Nullable Refused preview(DSLContext sql, RefundRequest request, long earlier) {
-        Money amount = request.amount();
-        return refusal(
-                request,
-                () -> earlier
-                        + amount.minor()
-                        + total(sql, request.key().scope().value(), amount.currency(), DatabaseClock.read(sql)));
+    /** What {@link #count} would say if today's total were {@code earlier} minor units. */
+    AcceptAnswer.@Nullable Refused preview(RefundRequest request, long earlier) {
+        return refusal(request, () -> earlier + request.amount().minor());
     }
 
     private AcceptAnswer.@Nullable Refused refusal(RefundRequest request, LongSupplier totalWithIt) {
@@ -75,7 +69,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         return total(sql, scope, amount.currency(), now);
     }
 
-    private static long total(DSLContext sql, String scope, String currency, Instant now) {
+    static long total(DSLContext sql, String scope, String currency, Instant now) {
         return sql.fetchOptional(
                         DAILY_TOTALS,
                         DAILY_TOTALS.SCOPE.eq(scope),

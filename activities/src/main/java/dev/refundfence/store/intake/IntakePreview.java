@@ -1,19 +1,26 @@
 package dev.refundfence.store.intake;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -22,27 +29,66 @@ import org.jspecify.annotations.Nullable;
  * the real answers may differ. Not thread-safe.
  */
 public final class IntakePreview {
-    private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
-    // The minor units that earlier requests would have taken, by scope and payment, and by scope and currency.
+    private final Map<RefundKey, AcceptAnswer> stored = new HashMap<>();
+    // By scope and payment.
+    private final Map<List<String>, PaymentsRecord> payments = new HashMap<>();
+    // The minor units that earlier requests would have taken, by scope and payment.
     private final Map<List<String>, Long> ofPayments = new HashMap<>();
+    // The minor units accepted today and by earlier requests, by scope and currency.
     private final Map<List<String>, Long> ofToday = new HashMap<>();
 
+    /** Reads what the answers to these requests need, in a few statements for each scope. */
     IntakePreview(
-            Transactions transactions, Function<String, @Nullable ProviderContract> contracts, DailyLimits limits) {
-        this.transactions = transactions;
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            DailyLimits limits,
+            List<RefundRequest> requests) {
         this.contracts = contracts;
         this.limits = limits;
+        requests.stream()
+                .collect(Collectors.groupingBy(request -> request.key().scope().value()))
+                .forEach((scope, own) -> transactions.read(sql -> read(sql, scope, own)));
     }
 
-    /** The answer to the next request; null if it would be accepted. */
+    private boolean read(DSLContext sql, String scope, List<RefundRequest> requests) {
+        Map<String, RefundRequest> byKey = new HashMap<>();
+        requests.forEach(
+                request -> byKey.putIfAbsent(request.key().operationKey().value(), request));
+        Instant now = DatabaseClock.read(sql);
+        for (RefundJobsRecord row :
+                sql.fetch(REFUND_JOBS, REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.OPERATION_KEY.in(byKey.keySet()))) {
+            stored.put(
+                    Jobs.key(row),
+                    RefundIntake.replay(sql, row, Objects.requireNonNull(byKey.get(row.getOperationKey())), now));
+        }
+        sql.fetch(
+                        PAYMENTS,
+                        PAYMENTS.SCOPE.eq(scope),
+                        PAYMENTS.PAYMENT_ID.in(
+                                requests.stream().map(RefundRequest::paymentId).toList()))
+                .forEach(row -> payments.put(List.of(scope, row.getPaymentId()), row));
+        requests.stream()
+                .map(request -> request.amount().currency())
+                .distinct()
+                .forEach(currency ->
+                        ofToday.put(List.of(scope, currency), DailyLimits.total(sql, scope, currency, now)));
+        return true;
+    }
+
+    /** The answer to the next of the requests; null if it would be accepted. */
     public @Nullable AcceptAnswer next(RefundRequest request) {
         String scope = request.key().scope().value();
         List<String> payment = List.of(scope, request.paymentId());
         List<String> today = List.of(scope, request.amount().currency());
-        AcceptAnswer answer = transactions.read(
-                sql -> answer(sql, request, ofPayments.getOrDefault(payment, 0L), ofToday.getOrDefault(today, 0L)));
+        AcceptAnswer answer = stored.containsKey(request.key())
+                ? stored.get(request.key())
+                : answer(
+                        request,
+                        payments.get(payment),
+                        ofPayments.getOrDefault(payment, 0L),
+                        ofToday.getOrDefault(today, 0L));
         if (answer == null) {
             ofPayments.merge(payment, request.amount().minor(), Long::sum);
             ofToday.merge(today, request.amount().minor(), Long::sum);
@@ -50,13 +96,8 @@ public final class IntakePreview {
         return answer;
     }
 
-    private @Nullable AcceptAnswer answer(DSLContext sql, RefundRequest request, long reserved, long countedToday) {
-        AcceptAnswer stored = RefundIntake.replayIfStored(sql, request);
-        if (stored != null) {
-            return stored;
-        }
-        PaymentsRecord row =
-                sql.fetchOne(PAYMENTS, Balances.is(request.key().scope().value(), request.paymentId()));
+    private @Nullable AcceptAnswer answer(
+            RefundRequest request, @Nullable PaymentsRecord row, long reserved, long countedToday) {
         return switch (RequestValidation.of(request, row, row == null ? null : contracts.apply(row.getProvider()))) {
             case RequestValidation.Invalid invalid -> invalid.answer();
             case RequestValidation.Valid valid -> {
@@ -66,7 +107,7 @@ public final class IntakePreview {
                 }
                 yield reserved + request.amount().minor() > payment.refundableMinor()
                         ? RefundIntake.storedRefusal(RefusalCode.EXCEEDS_REFUNDABLE)
-                        : limits.preview(sql, request, countedToday);
+                        : limits.preview(request, countedToday);
             }
         };
     }

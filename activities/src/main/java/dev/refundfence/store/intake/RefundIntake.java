@@ -34,6 +34,7 @@ import dev.refundfence.store.payment.Balances;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -125,9 +126,9 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /** Starts a dry run of several requests. */
-    public IntakePreview preview() {
-        return new IntakePreview(transactions, contracts, limits);
+    /** Starts a dry run of these requests. */
+    public IntakePreview preview(List<RefundRequest> requests) {
+        return new IntakePreview(transactions, contracts, limits, requests);
     }
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
@@ -152,7 +153,7 @@ public final class RefundIntake {
             RefundJobsRecord stored = Jobs.find(sql, key);
             return stored == null
                     ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
-                    : replay(sql, stored);
+                    : replay(sql, stored, DatabaseClock.read(sql));
         });
     }
 
@@ -243,17 +244,18 @@ public final class RefundIntake {
         return row;
     }
 
-    static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
+    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        if (stored == null) {
-            return null;
-        }
+        return stored == null ? null : replay(sql, stored, request, DatabaseClock.read(sql));
+    }
+
+    static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request, Instant now) {
         return stored.getRequestHash().equals(request.hash())
-                ? replay(sql, stored)
+                ? replay(sql, stored, now)
                 : new Conflict(stored.getRequestHash(), request.hash());
     }
 
-    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored) {
+    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, Instant now) {
         // The attempt number cannot show this: a refused refund gets an attempt when evidence against it is looked up.
         boolean refused = stored.getState().equals(RefundState.FAILED.word())
                 && sql.fetchExists(
@@ -262,7 +264,7 @@ public final class RefundIntake {
                         REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
         return refused
                 ? storedRefusal(RefusalCode.of(stored.getFailureCode()))
-                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+                : new AlreadyAccepted(Jobs.status(stored, now));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */

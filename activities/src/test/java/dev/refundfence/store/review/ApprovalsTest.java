@@ -172,7 +172,7 @@ public class ApprovalsTest {
                 StoreFixture.request(second, 1_001),
                 StoreFixture.request(disputed, 1),
                 StoreFixture.request("unknown", 1));
-        IntakePreview preview = limited.preview();
+        IntakePreview preview = limited.preview(requests);
 
         List<String> predicted =
                 requests.stream().map(request -> brief(preview.next(request))).toList();
