@@ -180,7 +180,7 @@ class AskController {
             throw new IllegalArgumentException(
                     meant.isEmpty()
                             ? "There is no payment with this id. Give the whole id, as the shop or the provider shows it; capitals matter."
-                            : "Several payments have this id. Choose the caller.");
+                            : "Several payments have this id. Choose the shop.");
         }
         return meant.getFirst();
     }

@@ -35,13 +35,13 @@ final class Asking {
     /** Why a line is refused, and what to do. */
     static String refusal(LineResult result) {
         return switch (String.valueOf(result.code())) {
-            case "payment_unknown" -> "This caller has no payment with this id.";
+            case "payment_unknown" -> "This shop has no payment with this id.";
             case "exceeds_refundable" -> "This is more than is left of the payment.";
             case "payment_disputed" -> "The payment is disputed, and accepts no refund until that ends.";
             case "operation_key_conflict" ->
                 "Its key was already used for a different refund. A new refund needs a new key.";
             case "daily_limit_exceeded" ->
-                "This is more than the caller may still refund today (UTC). Ask again tomorrow.";
+                "This is more than the shop may still refund today (UTC). Ask again tomorrow.";
             default -> ErrorPages.sentence(String.valueOf(result.detail()));
         };
     }

@@ -27,7 +27,7 @@ final class Batches {
     static final String EVENTS = "events";
 
     // Keeps the page under 150 KB.
-    private static final int MOST_ROWS = 100;
+    static final int MOST_ROWS = 100;
 
     private final WorkList work;
     private final Reviews reviews;
@@ -59,6 +59,11 @@ final class Batches {
                             .flatMap(row -> Stream.ofNullable(row.amount()))
                             .toList(),
                     reader);
+        }
+
+        /** False if the reader proposed them all. */
+        public boolean hasChoice() {
+            return rows.stream().anyMatch(row -> !row.value().isEmpty());
         }
 
         public boolean isFull() {
@@ -103,7 +108,11 @@ final class Batches {
                         "/desk/many/clear/returned",
                         "Mark as handled",
                         items(cause).stream()
-                                .map(item -> row("" + item.id(), item, item.scope() + " · " + item.provider(), reader))
+                                .map(item -> row(
+                                        "" + item.id(),
+                                        item,
+                                        item.scope() + " · " + Words.provider(item.provider()),
+                                        reader))
                                 .toList(),
                         List.of(),
                         "They leave the list. No money moves, and the books do not change.");
@@ -148,7 +157,7 @@ final class Batches {
                 .map(item -> row(
                         item.scope() + "/" + item.operationKey() + "/" + item.attempt(),
                         item,
-                        item.scope() + " · " + item.provider(),
+                        item.scope() + " · " + Words.provider(item.provider()),
                         reader))
                 .toList();
         List<Choice> choices = together(cause).stream()
@@ -165,15 +174,17 @@ final class Batches {
             String value = proposal.proposedBy().equalsIgnoreCase(reader.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
-            String detail = "%s (%s%s). %s: %s · Evidence: %s"
+            Item item = Objects.requireNonNull(items.get(proposal.id()));
+            String detail = "%s. %s (%s%s). %s: %s · Evidence: %s"
                     .formatted(
+                            Words.of("cause", item.reason()),
                             Words.of("choice", proposal.resolution()),
                             Words.effect(proposal.effect(), reader),
                             proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
                             proposal.proposedBy(),
                             proposal.reason(),
                             proposal.evidence());
-            rows.add(row(value, Objects.requireNonNull(items.get(proposal.id())), detail, reader));
+            rows.add(row(value, item, detail, reader));
         }
         return rows;
     }

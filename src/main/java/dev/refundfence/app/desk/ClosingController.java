@@ -24,9 +24,11 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Closing the day: takes a settlement file, shows its statement, and records explanations of its differences. */
@@ -40,8 +42,10 @@ class ClosingController {
     private static final int ROWS_OF_ONE_KIND = 100;
 
     private final Settlements settlements;
+    private final SlowPages slow;
 
-    ClosingController(Settlements settlements) {
+    ClosingController(Settlements settlements, SlowPages slow) {
+        this.slow = slow;
         this.settlements = settlements;
     }
 
@@ -112,7 +116,12 @@ class ClosingController {
     }
 
     @GetMapping(STATEMENT)
-    String statement(View view, Model model) {
+    ModelAndView statement(View view, HttpServletRequest request, Reader reader) {
+        return slow.show(request, reader, "Comparing the file with the books", () -> statement(view));
+    }
+
+    private ModelAndView statement(View view) {
+        ModelMap model = new ModelMap();
         SettlementFile file = settlements.file(view.id());
         model.addAttribute("file", file).addAttribute("view", view).addAttribute("here", view.link());
         if (file.state().equals(SettlementFile.DONE)) {
@@ -123,7 +132,7 @@ class ClosingController {
                             SettlementFormat.ofWord(file.content().format()).marksItsEnd())
                     .addAttribute("sections", sections(statement, view));
         }
-        return "statement";
+        return new ModelAndView("statement", model);
     }
 
     @GetMapping(STATEMENT + ".txt")
@@ -135,21 +144,20 @@ class ClosingController {
     }
 
     @PostMapping("/desk/close/explain")
-    String explain(
+    ModelAndView explain(
             View view,
             @RequestParam String reason,
             HttpServletRequest request,
             Reader reader,
-            Model model,
             RedirectAttributes redirect) {
         // Not a bound list, because Spring would split a single value at its commas.
         String[] ticked = Objects.requireNonNullElse(request.getParameterValues("difference"), new String[0]);
         if (ticked.length == 0) {
-            model.addAttribute("reason", reason)
-                    .addAttribute(
+            return statement(view)
+                    .addObject("reason", reason)
+                    .addObject(
                             Notice.ATTRIBUTE,
                             Notice.refusal("Nothing was changed. Tick the differences that this explains."));
-            return statement(view, model);
         }
         int changed = 0;
         for (String difference : ticked) {
@@ -174,7 +182,9 @@ class ClosingController {
                     changed + " of " + ticked.length + " had changed meanwhile,"
                             + " and did not get your explanation. This is the statement as it is now.");
         }
-        return "redirect:" + view.link();
+        // A new address, so that no statement is shown that was begun before this.
+        return new ModelAndView(
+                "redirect:" + view.link() + "&after=" + reader.now().toEpochMilli());
     }
 
     private static List<Section> sections(Statement statement, View view) {

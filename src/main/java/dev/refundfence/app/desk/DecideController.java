@@ -181,20 +181,13 @@ class DecideController {
                 .toList();
         List<Timeline.Event> latest = story.events()
                 .subList(Math.max(0, story.events().size() - 6), story.events().size());
-        return new ModelAndView(
-                "decide",
-                Map.of(
-                        "story",
-                        story,
-                        "form",
-                        form,
-                        "choices",
-                        choices,
-                        "latest",
-                        latest,
-                        "changes",
-                        List.of(),
-                        "poll",
-                        StoryController.poll(story)));
+        return new ModelAndView("decide")
+                .addObject("story", story)
+                .addObject("form", form)
+                .addObject("choices", choices)
+                .addObject("latest", latest)
+                .addObject("changes", List.of())
+                .addObject("dashboard", stories.dashboard(story))
+                .addObject("poll", StoryController.poll(story));
     }
 }

@@ -65,7 +65,8 @@ class DeskSecurity {
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
         paths.requestMatchers("/desk/login", "/desk/logout", "/desk/static/*").permitAll();
         paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
-        paths.requestMatchers(HttpMethod.POST, "/desk/zone").authenticated();
+        paths.requestMatchers(HttpMethod.POST, "/desk/zone", "/desk/many/results")
+                .authenticated();
         paths.requestMatchers(HttpMethod.POST, "/desk/decide", "/desk/many/decide")
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")

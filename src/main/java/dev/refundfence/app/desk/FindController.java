@@ -8,6 +8,7 @@ import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.RefundSearch.Sum;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.math.BigInteger;
 import java.time.LocalDate;
@@ -21,9 +22,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
+import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
 
 /** Finds refunds and payments, adds them up and exports them. */
 @Controller
@@ -53,8 +55,10 @@ class FindController {
     private final RefundSearch search;
     private final Providers providers;
     private final Downloads downloads;
+    private final SlowPages slow;
 
-    FindController(RefundSearch search, Providers providers, Downloads downloads) {
+    FindController(RefundSearch search, Providers providers, Downloads downloads, SlowPages slow) {
+        this.slow = slow;
         this.search = search;
         this.providers = providers;
         this.downloads = downloads;
@@ -90,8 +94,15 @@ class FindController {
     }
 
     @GetMapping(PATH)
-    String find(@RequestParam Map<String, String> parameters, Reader reader, Model model) {
+    ModelAndView find(@RequestParam Map<String, String> parameters, HttpServletRequest request, Reader reader) {
         Query given = Query.of(parameters, FILTERS);
+        return given.get("sums") == null
+                ? page(given, reader)
+                : slow.show(request, reader, "Adding up", () -> page(given, reader));
+    }
+
+    private ModelAndView page(Query given, Reader reader) {
+        ModelMap model = new ModelMap();
         Days days = Days.of(given, reader.zone());
         Query query = days.in(given).with("after", "").with("sums", "");
         RefundFilter filter = filter(query, days);
@@ -107,15 +118,18 @@ class FindController {
                 .addAttribute(
                         "refunds",
                         page.items().stream().map(RefundSearch.Found::refund).toList())
+                .addAttribute(
+                        "reasons",
+                        page.items().stream().map(RefundSearch.Found::reason).toList())
                 .addAttribute("isFirst", after == null)
                 .addAttribute("older", next == null ? null : query.after(next).at(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE ? next.since() : null);
         if (after == null) {
-            model.addAttribute("payments", filter.text() == null ? List.of() : search.payments(filter.text()));
+            model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsLike(filter.text()));
             model.addAttribute(
                     "totals", totals(given.get("sums") == null ? search.quickSums(filter) : search.sums(filter)));
         }
-        return "find";
+        return new ModelAndView("find", model);
     }
 
     @GetMapping(PATH + ".csv")

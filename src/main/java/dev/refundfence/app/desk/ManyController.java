@@ -6,6 +6,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
@@ -14,11 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatusCode;
@@ -36,6 +41,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ManyController {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManyController.class);
+    private static final String WAITS = "Waits for a second person.";
     private static final Pattern REFUND = Pattern.compile("([^/]+)/([^/]+)/(\\d{1,18})");
     private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
@@ -62,8 +68,11 @@ class ManyController {
         this.events = events;
     }
 
-    /** What became of one refund. */
+    /** What the form did to one refund. {@code text} is empty when the results are only looked at again. */
     record Result(String scope, String key, boolean good, String text) {}
+
+    /** A result, and its refund as it is now; null if there is none. */
+    record Line(Result result, @Nullable Refund refund) {}
 
     /** The form's fields. {@code selected}: the values of {@link Batches.Row}; {@code seen}: when the list was read. */
     record Form(String cause, Instant seen, List<String> selected, String resolution, String evidence, String reason) {
@@ -82,8 +91,8 @@ class ManyController {
 
         /** Checks every value before anything is stored. */
         List<MatchResult> read(Pattern form) {
-            if (selected.isEmpty() || selected.size() > Reviews.LONGEST_PAGE) {
-                throw StrictJson.invalid("select at least one row, and at most " + Reviews.LONGEST_PAGE);
+            if (selected.isEmpty() || selected.size() > Batches.MOST_ROWS) {
+                throw StrictJson.invalid("select at least one row, and at most " + Batches.MOST_ROWS);
             }
             List<Matcher> values =
                     selected.stream().distinct().map(form::matcher).toList();
@@ -209,26 +218,42 @@ class ManyController {
         try {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
-            return new Result(
-                    scope, key, true, outcome.status().equals("applied") ? "Applied." : "Waits for a second person.");
+            return new Result(scope, key, true, outcome.status().equals("applied") ? "Applied." : WAITS);
         } catch (ProblemException refused) {
             return new Result(scope, key, false, Words.refusal(refused, reader));
         }
     }
 
-    private static ModelAndView results(List<Result> results) {
+    /** Changes nothing. It is a form because an address cannot hold so many keys. */
+    @PostMapping("/desk/many/results")
+    ModelAndView lookAgain(@RequestParam MultiValueMap<String, String> fields) {
+        return states(fields.getOrDefault("refund", List.of()).stream()
+                .limit(Batches.MOST_ROWS)
+                .map(refund -> (refund + "/").split("/", -1))
+                .map(parts -> new Result(parts[0], parts[1], true, ""))
+                .toList());
+    }
+
+    private ModelAndView results(List<Result> results) {
         long refused = results.stream().filter(result -> !result.good()).count();
         String text = (results.size() - refused) + " of " + results.size() + " saved."
+                + (results.stream().anyMatch(result -> result.text().equals(WAITS))
+                        ? " Ask a colleague to approve them under Needs me."
+                        : "")
                 + (refused == 0 ? "" : " The others are unchanged, and listed first.");
-        return new ModelAndView(
-                "many-results",
-                Map.of(
-                        "results",
-                        results.stream()
-                                .sorted(Comparator.comparing(Result::good))
-                                .toList(),
-                        Notice.ATTRIBUTE,
-                        new Notice(refused == 0, text)));
+        return states(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
+    }
+
+    private ModelAndView states(List<Result> results) {
+        List<Line> lines = results.stream()
+                .sorted(Comparator.comparing(Result::good))
+                .map(result -> new Line(result, stories.find(result.scope(), result.key())))
+                .toList();
+        Map<String, Long> counts = lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.refund()))
+                .map(refund -> Words.badge(refund).replace("running", "ready"))
+                .collect(Collectors.groupingBy(badge -> badge, TreeMap::new, Collectors.counting()));
+        return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
 
     /** Shows the form again, as it was filled in, if it is refused as a whole. */

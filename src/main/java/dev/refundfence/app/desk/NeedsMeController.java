@@ -52,7 +52,9 @@ class NeedsMeController {
                 .toList();
         int count = chosen.stream().mapToInt(Total::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
-        model.addAttribute("items", work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE))
+        List<WorkList.Item> items = work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
+        model.addAttribute("items", items)
+                .addAttribute("own", work.begunBy(reader.name(), items))
                 .addAttribute("groups", groups)
                 .addAttribute("alerts", alerts(reader))
                 .addAttribute("cause", cause)
@@ -100,11 +102,14 @@ class NeedsMeController {
     }
 
     private List<Alert> alerts(Reader reader) {
-        BacklogCounts.Backlog now = backlog.read();
+        BacklogCounts.Alerts now = backlog.alerts();
         List<Alert> alerts = new ArrayList<>();
         new TreeMap<>(now.paused()).forEach((provider, paused) -> {
             if (paused) {
-                alerts.add(new Alert("Sends to " + provider + " are paused", "its refunds wait", "/desk/providers"));
+                alerts.add(new Alert(
+                        "Sends to " + Words.provider(provider) + " are paused",
+                        "Its refunds wait until somebody resumes them",
+                        "/desk/providers"));
             }
         });
         if (now.orphans() > 0) {

@@ -130,7 +130,7 @@ class ProvidersPageController {
             RedirectAttributes redirect) {
         ProviderControl now = controls.of(provider);
         if (!now.sendsPaused() && reader.name().equals(now.changedBy())) {
-            Notice.done(redirect, "Sends to " + provider + " have resumed.");
+            Notice.done(redirect, "Sends to " + Words.provider(provider) + " have resumed.");
             return "redirect:/desk/providers";
         }
         if (!seen.equals(now.changedAt())) {
@@ -143,7 +143,8 @@ class ProvidersPageController {
     private String change(String provider, boolean paused, String reason, Reader reader, RedirectAttributes redirect) {
         try {
             service.setPaused(provider, paused, reason, reader.name());
-            Notice.done(redirect, "Sends to " + provider + (paused ? " are paused." : " have resumed."));
+            Notice.done(
+                    redirect, "Sends to " + Words.provider(provider) + (paused ? " are paused." : " have resumed."));
         } catch (ProblemException refused) {
             Notice.refused(redirect, "Nothing was changed. " + Words.refusal(refused, reader));
         }

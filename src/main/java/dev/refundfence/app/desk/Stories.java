@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.OperationKey;
@@ -14,6 +15,7 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Reads a refund's {@link Story}. Thread-safe. */
@@ -27,8 +29,16 @@ final class Stories {
     private final WorkList work;
     private final ProviderControls controls;
     private final ServerIdentity server;
+    private final RefundsProperties properties;
 
-    Stories(RefundQueries refunds, Payments payments, WorkList work, ProviderControls controls, ServerIdentity server) {
+    Stories(
+            RefundQueries refunds,
+            Payments payments,
+            WorkList work,
+            ProviderControls controls,
+            ServerIdentity server,
+            RefundsProperties properties) {
+        this.properties = properties;
         this.server = server;
         this.refunds = refunds;
         this.payments = payments;
@@ -62,6 +72,27 @@ final class Stories {
                 mayHaveLostSend,
                 others,
                 Timeline.of(details, background, others, reader));
+    }
+
+    /** Only its row; null if there is no such refund. */
+    RefundDetails.@Nullable Refund find(String scope, String operationKey) {
+        return Scope.isValid(scope) && OperationKey.isValid(operationKey)
+                ? refunds.find(key(scope, operationKey))
+                : null;
+    }
+
+    /** The address of its payment at the provider; null if none is known. */
+    @Nullable
+    String dashboard(Story story) {
+        String name = story.refund().provider();
+        RefundsProperties.Provider provider = properties.providers().get(name);
+        String address = properties.desk().dashboards().get(name);
+        if (address == null && provider != null && provider.type().equals("stripe")) {
+            boolean isTest = String.valueOf(provider.apiKey()).contains("_test_");
+            address = "https://dashboard.stripe.com" + (isTest ? "/test" : "") + "/payments/{payment}";
+        }
+        String payment = story.background().providerPaymentId();
+        return address == null || payment == null ? null : address.replace("{payment}", Reader.encode(payment));
     }
 
     static RefundKey key(String scope, String operationKey) {

@@ -2,8 +2,10 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.store.query.RefundQueries.Background;
@@ -13,6 +15,7 @@ import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +74,26 @@ record Story(
 
     /** The state, as its badge shows it. */
     public String badge() {
-        boolean transferred = Cause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
-        return isHeld() ? "held" : transferred ? "transferred" : refund().state();
+        return isHeld() ? "held" : Words.badge(refund());
+    }
+
+    /** The newest report of the provider that names an amount; null if there is none. */
+    public @Nullable Observation report() {
+        return newest(seen -> !seen.kind().equals("resolution"));
+    }
+
+    /** The newest line of a settlement file that has another amount; null if there is none. */
+    public @Nullable Observation differingLine() {
+        return newest(seen -> seen.kind().equals("settlement") && seen.outcome().equals("mismatch"));
+    }
+
+    private @Nullable Observation newest(Predicate<Observation> which) {
+        return details.evidence().reversed().stream()
+                .filter(seen ->
+                        seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency()))
+                .filter(which)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The proposal that waits for approval; null if none. */

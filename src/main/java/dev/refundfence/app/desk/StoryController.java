@@ -44,7 +44,7 @@ class StoryController {
         model.addAttribute("story", story)
                 .addAttribute("summary", Summary.of(story, reader))
                 .addAttribute("changes", seen == null ? List.of() : story.after(seen))
-                .addAttribute("dashboard", dashboard(story))
+                .addAttribute("dashboard", stories.dashboard(story))
                 .addAttribute("workflow", workflow(Stories.key(scope, key)))
                 .addAttribute("poll", poll(story));
         Resolved proposal = story.proposal();
@@ -84,17 +84,5 @@ class StoryController {
         return ui.isEmpty()
                 ? null
                 : ui + "/namespaces/" + Reader.encode(namespace) + "/workflows/" + Reader.encode(WorkflowIds.of(key));
-    }
-
-    private @Nullable String dashboard(Story story) {
-        String name = story.refund().provider();
-        RefundsProperties.Provider provider = properties.providers().get(name);
-        String address = properties.desk().dashboards().get(name);
-        if (address == null && provider != null && provider.type().equals("stripe")) {
-            boolean isTest = String.valueOf(provider.apiKey()).contains("_test_");
-            address = "https://dashboard.stripe.com" + (isTest ? "/test" : "") + "/payments/{payment}";
-        }
-        String payment = story.background().providerPaymentId();
-        return address == null || payment == null ? null : address.replace("{payment}", Reader.encode(payment));
     }
 }

@@ -80,8 +80,7 @@ record Summary(String known, String unknown, String next) {
                 ? new Summary(
                         known,
                         unknown + " The provider has not given us a bank reference.",
-                        next
-                                + " If the customer's bank wants a number, ask the provider for the ARN, and quote its refund id.")
+                        next + " If the customer's bank wants a number, we ask the provider for one.")
                 : new Summary(
                         known,
                         unknown,
@@ -96,7 +95,7 @@ record Summary(String known, String unknown, String next) {
                         ? "What the customer has received, if anything."
                         : "When it will be sent. This refund has not been paid so far.",
                 work.proposal() == null
-                        ? "One of us checks it and decides. Nothing is sent until then."
+                        ? "One of us checks it and decides. Nothing more is sent until then."
                         : "We have decided what to do, and a second person must approve it.");
     }
 

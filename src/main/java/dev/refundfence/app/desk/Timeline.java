@@ -42,7 +42,7 @@ final class Timeline {
 
     private Timeline(RefundDetails details, Reader reader) {
         this.details = details;
-        this.provider = details.refund().provider();
+        this.provider = Words.provider(details.refund().provider());
         this.reader = reader;
     }
 

@@ -1,7 +1,10 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
+import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.store.query.WorkList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +14,7 @@ import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Plain words for stored codes, from {@code desk/words.properties}. Templates call it as {@code @words}. */
 @Component("words")
@@ -57,8 +61,36 @@ final class Words {
         return WORDS.containsKey("step." + cause) ? of("step", cause) : "Decide";
     }
 
+    /** What deciding many of this cause is called. */
+    public String together(String cause) {
+        return (cause.equals(WorkList.RETURNED) ? "Handle" : step(cause).equals("Approve") ? "Approve" : "Decide")
+                + " together";
+    }
+
+    /** Whether this resolution is the usual one for this cause. */
+    public boolean isUsual(String resolution, String cause) {
+        return of("usual", cause).equals(resolution);
+    }
+
+    /** A provider's configured name, with a capital. */
+    public static String provider(String name) {
+        return StringUtils.capitalize(name);
+    }
+
+    /** A refund's state, as its badge shows it. */
+    public static String badge(Refund refund) {
+        if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
+            return "transferred";
+        }
+        return refund.state().equals("ready") && refund.nextRunAt() == null ? "held" : refund.state();
+    }
+
     public String advice(String cause) {
         return of("advice", cause);
+    }
+
+    public String outcome(String outcome) {
+        return of("outcome", outcome);
     }
 
     public String choice(String resolution) {

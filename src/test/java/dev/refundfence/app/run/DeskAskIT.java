@@ -70,7 +70,7 @@ class DeskAskIT {
     }
 
     private static DeskBrowser upload(String text) {
-        ann.open("/desk/ask/file").select("Caller", SCOPE).tabTo(ann.page.locator("#file"));
+        ann.open("/desk/ask/file").select("Shop", SCOPE).tabTo(ann.page.locator("#file"));
         ann.page.setInputFiles("#file", new FilePayload("a.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8)));
         return ann.press("Preview");
     }

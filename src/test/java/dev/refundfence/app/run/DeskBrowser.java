@@ -40,10 +40,12 @@ final class DeskBrowser implements AutoCloseable {
 
     final Page page;
     private final String url;
+    private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
 
     private DeskBrowser(String url, boolean javaScript) {
         this.url = url;
+        this.javaScript = javaScript;
         BrowserContext context = chromium()
                 .newContext(new Browser.NewContextOptions()
                         .setJavaScriptEnabled(javaScript)
@@ -176,6 +178,16 @@ final class DeskBrowser implements AutoCloseable {
         return this;
     }
 
+    /** Gets past the page that is shown while a result is computed. With JavaScript it must go on by itself. */
+    DeskBrowser awaitResult() {
+        while (!javaScript && page.locator("progress").count() > 0) {
+            follow("Look again");
+        }
+        page.locator("main:not(:has(progress)) h1").waitFor();
+        page.waitForLoadState();
+        return this;
+    }
+
     /** Presses Tab until one of the elements has the focus. */
     void tabTo(Locator target) {
         assertThat(target.count()).as("%s on this page: %s", target, text()).isPositive();
@@ -199,6 +211,9 @@ final class DeskBrowser implements AutoCloseable {
         assertThat(page.content().length()).isLessThan(LARGEST_PAGE_BYTES);
         page.evaluate(axe());
         assertFits(1280, ColorScheme.LIGHT);
+        if (Boolean.getBoolean("refunds.rewrite-docs")) {
+            assertFits(2560, ColorScheme.DARK);
+        }
         assertFits(360, ColorScheme.DARK);
         show(1280, ColorScheme.LIGHT);
         return this;

@@ -49,18 +49,23 @@ class DeskClosingIT {
             bring(ann, report).assertAccessible().picture("closing");
 
             assertThat(ann.text())
-                    .contains("2 differences are open.", "EUR Differs 3 · €86.00", "Another amount 1 open", "closing2")
+                    .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
                     .contains(
                             "€51.00 €15.00 Refunded",
                             "In the file, not in the books 1 open",
-                            "re_<img/src=x> · line 4");
+                            "re_<img/src=x> of payment pi_unknown · line 4");
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
-            ann.toggle("closing2").toggle("re_<img").press("Explain the ticked ones");
+            ann.toggle("closing2")
+                    .toggle("re_<img")
+                    .press("Explain the ticked ones")
+                    .awaitResult();
             assertThat(ann.text())
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
-            assertThat(ann.follow("Closing the day").assertAccessible().text()).contains("payout.csv stripe");
+            assertThat(ann.follow("Closing the day").assertAccessible().text()).contains("payout.csv Stripe");
+            assertThat(ann.open("/desk/refund?scope=" + SCOPE + "&key=closing2").text())
+                    .contains("A settlement file has €51.00 for this refund");
             assertThat(ann.follow("Who did what").text()).contains("payout.csv", "ticket 4711");
         }
     }
@@ -82,10 +87,10 @@ class DeskClosingIT {
             assertThat(bring(ann.toggle("take it anyway"), strangers).text())
                     .contains("20 differences are open.")
                     .doesNotContain("re_stranger19");
-            assertThat(ann.follow("More of “In the file").text()).contains("re_stranger19");
+            assertThat(ann.follow("More of “In the file").awaitResult().text()).contains("re_stranger19");
 
             String page = ann.page.url().substring(STACK.applicationUrl().length());
-            assertThat(vera.logIn(SharedStack.VIEWER).open(page).text())
+            assertThat(vera.logIn(SharedStack.VIEWER).open(page).awaitResult().text())
                     .contains("re_stranger19")
                     .doesNotContain("Explain the ticked ones");
         }
@@ -111,9 +116,9 @@ class DeskClosingIT {
                 .page
                 .getByLabel("Settlement file")
                 .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
-        desk.press("Compare with the books");
+        desk.press("Compare with the books").awaitResult();
         while (desk.text().contains("This goes on if you leave the page")) {
-            desk.follow("Look again");
+            desk.follow("Look again").awaitResult();
         }
         return desk;
     }

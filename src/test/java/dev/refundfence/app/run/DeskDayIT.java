@@ -80,7 +80,7 @@ class DeskDayIT {
                 .contains(
                         "€89.90 was refunded",
                         "trace it by the reference " + DeskScene.ARN,
-                        "We asked stripe about it");
+                        "We asked Stripe about it");
         ann.tabTo(ann.page.getByLabel("Copy " + DeskScene.ARN));
         ann.page.keyboard().press("Enter");
         ann.page.getByText("Copied").waitFor();
@@ -127,7 +127,7 @@ class DeskDayIT {
         assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
-                        .follow("Decide together for “Decision waits")
+                        .follow("Approve together for “Decision waits")
                         .press("Approve the selected")
                         .text())
                 .contains("40 of 40 saved");
@@ -139,16 +139,16 @@ class DeskDayIT {
 
     private static void takePictures() {
         ann.open("/desk/providers")
-                .type("Reason to pause ledger", "Maintenance until 14:00")
-                .press("Pause ledger");
+                .type("Reason to pause Ledger", "Maintenance until 14:00")
+                .press("Pause Ledger");
         ann.open("/desk").assertAccessible().picture("needs-me");
         ann.open("/desk/many?cause=insufficient_balance").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
         ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").show(1280, ColorScheme.DARK);
         ann.picture("providers")
-                .type("Reason to resume ledger", "over")
-                .press("Resume ledger")
+                .type("Reason to resume Ledger", "over")
+                .press("Resume Ledger")
                 .show(1280, ColorScheme.LIGHT);
     }
 
@@ -233,7 +233,7 @@ class DeskDayIT {
                             .text())
                     .contains("Your role does not allow this");
             ann.page.navigate(restarted.url() + "/desk/providers");
-            assertThat(ann.text()).contains("stripe Sending").doesNotContain("Pause stripe");
+            assertThat(ann.text()).contains("Stripe Sending").doesNotContain("Pause Stripe");
 
             bob.page.navigate(restarted.url() + "/desk");
             assertThat(bob.text()).contains("Your session has ended");

@@ -117,9 +117,9 @@ class DeskFindIT {
 
         assertThat(viewer.text())
                 .contains(
-                        "in EUR €1,351.27 Refunds 3",
-                        "in JPY JP¥12,800 Refunds 1",
-                        "in USD US$86.50 Refunds 1",
+                        "in EUR €1,351.27 3 refunds",
+                        "in JPY JP¥12,800 1 refund",
+                        "in USD US$86.50 1 refund",
                         ", 23:59 order-7734")
                 .doesNotContain("return-7735");
         List<String> file = viewer.download("Export CSV");
@@ -140,6 +140,10 @@ class DeskFindIT {
             ann.open("/desk/find?q=7401+2345+6789+0123+4567+890").enter(SharedStack.VIEWER);
             assertThat(ann.text()).contains("return-7731", ARN).doesNotContain("return-7732");
 
+            assertThat(ann.type("Search for", "order 7733").press("Search").text())
+                    .contains("Payment order-7733", "return-7733");
+            assertThat(ann.open("/desk/find?q=7733&sums=all").awaitResult().text())
+                    .contains("in JPY JP¥12,800");
             assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
                     .contains("return-7732");
             assertThat(ann.select("State", "Failed").press("Search").text()).contains("No refund matches");

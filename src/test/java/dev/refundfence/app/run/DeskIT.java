@@ -66,6 +66,9 @@ class DeskIT {
         ann.type("Amount paid", "15").press(SAVE).assertAccessible();
         assertThat(ann.text()).contains("Nothing happens until a second person").doesNotContain("Approve:");
         assertThat(ann.page.locator("main img, main script").count()).isZero();
+        assertThat(ann.open("/desk").text()).containsPattern("Wait Decision waits for approval desk-paid .* yours");
+        assertThat(bob.open("/desk").text()).contains("Approve Decision waits for approval desk-paid");
+        assertThat(bob.follow("desk-paid").text()).contains("Book €15.00", "Stripe said €15.01");
 
         assertThat(bob.open(scene.page("refund", "desk-paid"))
                         .press("Approve: book €15.00")
@@ -157,6 +160,7 @@ class DeskIT {
         assertThat(ann.toggle("desk-many-1").press("Approve the selected").text())
                 .contains("1 of 1 saved");
         scene.shop.awaitState("desk-many-1", "succeeded");
+        assertThat(ann.press("Look again").assertAccessible().text()).contains("Refunded 1", "desk-many-1 Refunded");
         assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
@@ -167,21 +171,27 @@ class DeskIT {
         try {
             bob.open("/desk")
                     .follow("Providers")
-                    .type("Reason to pause stripe", "their outage")
-                    .press("Pause stripe");
+                    .type("Reason to pause Stripe", "their outage")
+                    .press("Pause Stripe");
             scene.ask("desk-paused", AMOUNT, "too small");
             assertThat(bob.open(scene.page("refund", "desk-paused")).text())
                     .contains("It has not been paid yet", "are paused");
 
-            ann.open("/desk").follow("Sends to stripe are paused").assertAccessible();
+            ann.open("/desk").follow("Sends to Stripe are paused").assertAccessible();
             assertThat(ann.text())
                     .contains("second-operator", "their outage")
-                    .containsPattern("stripe Paused.* On their way [1-9]");
-            assertThat(ann.type("Reason to resume stripe", "it is over")
-                            .press("Resume stripe")
+                    .containsPattern("Stripe Paused.* On their way or held [1-9]");
+            bob.open("/desk/providers").type("Reason to resume Stripe", "me too");
+            assertThat(ann.type("Reason to resume Stripe", "it is over")
+                            .press("Resume Stripe")
                             .text())
                     .contains("have resumed");
             scene.shop.awaitState("desk-paused", "succeeded");
+
+            ann.type("Reason to pause Stripe", "again").press("Pause Stripe");
+            assertThat(bob.press("Resume Stripe").text())
+                    .as("a stale tab")
+                    .contains("Nothing was changed", "Stripe Paused");
         } finally {
             scene.shop.allowSendsTo("stripe", true);
         }

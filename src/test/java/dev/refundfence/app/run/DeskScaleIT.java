@@ -23,6 +23,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -69,6 +70,8 @@ class DeskScaleIT {
         stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
+        // On a busy machine a batch takes longer than the usual time-out.
+        administrator.setNetworkTimeout(Runnable::run, 0);
         sql = administrator.createStatement();
         long start = System.nanoTime();
         ManyRefunds.fill(sql, REFUNDS);
@@ -108,6 +111,7 @@ class DeskScaleIT {
                         "q=pi_order-00020021",
                         "q=re_00020021",
                         "q=74000000000000000020021",
+                        "q=20021",
                         "q=19.99",
                         "q=42.37",
                         "q=nothing",
@@ -195,20 +199,52 @@ class DeskScaleIT {
         String month = "?when=given_back&from=" + first + "&to=" + last;
         long expected = number("SELECT COUNT(*) FROM payment_refunds WHERE completed_at >= '" + first
                 + "' AND completed_at < '" + last.plusDays(1) + "'");
+        String page = slowPage("/desk/find" + month + "&sums=all");
         long start = System.nanoTime();
-        String page = get("/desk/find" + month + "&sums=all").body();
-        System.out.printf(Locale.ROOT, "%,d refunds added up in %d ms%n", expected, millisSince(start));
-        start = System.nanoTime();
         long lines = CLIENT.send(request("/desk/find.csv" + month).build(), BodyHandlers.ofLines())
                 .body()
                 .count();
         System.out.printf(Locale.ROOT, "%,d refunds exported in %d ms%n", expected, millisSince(start));
 
         assertThat(lines).isEqualTo(expected + 1);
-        assertThat(matches("<dt>Refunds</dt><dd>([\\d,]+)", page).stream()
+        assertThat(matches("\"hint\">([\\d,]+) refund", page).stream()
                         .mapToLong(count -> Long.parseLong(count.replace(",", "")))
                         .sum())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    @Timeout(600)
+    void statement_of_a_day_after_forty_others_is_a_small_page() throws Exception {
+        for (int i = 0; i < TRIES; i++) {
+            assertThat(slowPage("/desk/close/statement?id=1")).contains("differences are open", "Another amount");
+        }
+    }
+
+    /** Asks as the waiting page does, until the result is there. */
+    private static String slowPage(String path) throws Exception {
+        long begun = System.nanoTime();
+        long slowest = 0;
+        while (true) {
+            long start = System.nanoTime();
+            String page = get(path).body();
+            slowest = Math.max(slowest, millisSince(start));
+            if (!page.contains("<progress")) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "slowest answer %d ms, result after %d ms, %d KB: %s%n",
+                        slowest,
+                        millisSince(begun),
+                        page.length() / 1_000,
+                        path);
+                assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
+                return page;
+            }
+            String ready = "/desk/ready?address=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+            while (!get(ready).headers().allValues("HX-Refresh").contains("true")) {
+                Thread.sleep(Duration.ofMillis(400));
+            }
+        }
     }
 
     @Test

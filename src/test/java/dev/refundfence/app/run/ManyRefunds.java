@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Fills the tables with a year of refunds by set-based statements, with keys in the order of their indexes. Of 1,000
  * refunds, 10 failed, 2 wait in review, 1 for an approval, 1 came back and 1 is pending; 10 were decided by operators.
- * The balances are not kept.
+ * The last 40 days have a settlement file each. The balances are not kept.
  */
 final class ManyRefunds {
 
@@ -55,6 +55,21 @@ final class ManyRefunds {
             INSERT INTO operator_actions (operator, action, scope, operation_key, reason, at)
             SELECT 'cy', 'ask', scope, operation_key, reason, created_at @jobs AND id % 100 = 13""");
 
+    // File n has the ledger's bookings of n days ago. It lacks one refund in 500, and has another amount for one.
+    private static final List<String> FILES = List.of("""
+            INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
+                period_until, brought_by, brought_at, progress_at, stored_at, compared_at)
+            WITH RECURSIVE days (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM days WHERE n < 40)
+            SELECT n, 'ledger', 'default', LPAD(n, 64, '0'), 'plain', CONCAT(DATE(@now) - INTERVAL n DAY, '.csv'), 0,
+                DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now
+            FROM days""", """
+            INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry, status, amount_minor,
+                currency, may_be_converted, at)
+            SELECT DATEDIFF(@now, completed_at), job_id, provider_refund_id, '', '', 'succeeded',
+                amount_minor + (job_id % 500 = 21), currency, FALSE, completed_at
+            FROM payment_refunds WHERE completed_at >= DATE(@now) - INTERVAL 40 DAY AND completed_at < DATE(@now)
+                AND job_id % 4 <> 0 AND job_id % 500 <> 22""");
+
     private ManyRefunds() {}
 
     /** The refunds get the ids 1 to {@code count}, and the last was asked for now. */
@@ -68,7 +83,10 @@ final class ManyRefunds {
                 sql.execute(insert.replace("@jobs", "FROM refund_jobs WHERE id BETWEEN " + low + " AND " + high));
             }
         }
+        for (String insert : FILES) {
+            sql.execute(insert);
+        }
         sql.execute("ANALYZE TABLE refund_jobs, payments, payment_refunds, refund_attempts, refund_transitions,"
-                + " provider_observations, review_resolutions, operator_actions");
+                + " provider_observations, review_resolutions, operator_actions, settlement_lines");
     }
 }

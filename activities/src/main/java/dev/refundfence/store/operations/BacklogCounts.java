@@ -111,6 +111,14 @@ public final class BacklogCounts {
                 deadEvents(sql)));
     }
 
+    /** The parts of a {@link Backlog} that are not about refunds, and cheap to read. */
+    public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents) {}
+
+    /** As {@link #read}, for these parts only. */
+    public Alerts alerts() {
+        return transactions.read(sql -> new Alerts(paused(sql), orphans(sql), deadEvents(sql)));
+    }
+
     /**
      * The providers that have refunds, read by skipping through the index. Filtering by provider lets other queries use
      * an index range.

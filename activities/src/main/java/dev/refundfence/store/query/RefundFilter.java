@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Selects refunds of all callers. A null component selects all, and so does an empty set.
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
- *     reference, or an ordered amount in major units
+ *     reference, an ordered amount in major units, or the number at the end of an operation key or a payment's id, if what
+ *     stands before it is common among the newest refunds
  * @param currency the ordered currency
  * @param givenBack if true, only booked refunds, and the period is that of the booking; otherwise that of the request
  * @param from the period's start, inclusive

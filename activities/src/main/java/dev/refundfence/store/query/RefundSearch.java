@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jooq.Condition;
@@ -100,8 +101,16 @@ public final class RefundSearch {
 
     /** The payments that have this id, at their caller or at their provider. */
     public List<StoredPayment> payments(String id) {
-        return transactions.read(sql ->
-                SearchText.payments(sql, id).stream().map(StoredPayment::of).toList());
+        return transactions.read(sql -> SearchText.payments(sql, Set.of(id)).stream()
+                .map(StoredPayment::of)
+                .toList());
+    }
+
+    /** As {@link #payments}, and for a number also those that {@link RefundFilter#text} finds by it. */
+    public List<StoredPayment> paymentsLike(String text) {
+        return transactions.read(sql -> SearchText.payments(sql, SearchText.ids(sql, text)).stream()
+                .map(StoredPayment::of)
+                .toList());
     }
 
     /** The callers that have registered a payment. */

@@ -9,10 +9,14 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.query.Candidates.Range;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Currency;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,7 +37,12 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     // A sign or code, the whole part with or without grouping, the decimals, a sign or code.
     private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
-            + "(?<number>\\d[\\d.,']{0,23})(?:(?<after>[A-Z]{3})|\\p{Sc})?");
+            + "(?<number>\\d[\\d.,']{0,23})(?:YEN|(?:EURO|DOLLAR|POUND|FRANC)S?|(?<after>[A-Z]{3})|\\p{Sc})?");
+    // As a customer writes it: 20377, #20377, order 20377.
+    private static final Pattern NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
+    private static final Pattern NUMBERED_ID = Pattern.compile("(.*\\D)?(\\d+)");
+    private static final int SAMPLED_REFUNDS = 200;
+    private static final int MOST_PREFIXES = 10;
     private static final Pattern WHOLE = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
 
     private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
@@ -42,10 +51,11 @@ record SearchText(List<Range> ranges, Condition matches) {
                     Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
 
     static SearchText of(DSLContext sql, String text) {
-        Condition named = REFUND_JOBS.ID.in(named(sql, text));
+        Set<String> ids = ids(sql, text);
+        Condition named = REFUND_JOBS.ID.in(named(sql, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
-        for (PaymentsRecord payment : payments(sql, text)) {
+        for (PaymentsRecord payment : payments(sql, ids)) {
             Condition ofPayment =
                     REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
@@ -59,17 +69,53 @@ record SearchText(List<Range> ranges, Condition matches) {
         return new SearchText(ranges, DSL.or(matches));
     }
 
-    /** The payments with this id, ours or the provider's. */
-    static List<PaymentsRecord> payments(DSLContext sql, String text) {
+    /**
+     * The text, and for a number also the ids that end in it, such as {@code order-020377}. No index finds the end of an id,
+     * so the commonest prefixes of the newest refunds' keys and payments are tried.
+     */
+    static Set<String> ids(DSLContext sql, String text) {
+        Set<String> ids = new HashSet<>(Set.of(text));
+        Matcher typed = NUMBER.matcher(text);
+        if (!typed.matches()) {
+            return ids;
+        }
+        String number = typed.group(1);
+        ids.add(number);
+        Map<String, List<String>> digitsByPrefix = sql
+                .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .orderBy(REFUND_JOBS.ID.desc())
+                .limit(SAMPLED_REFUNDS)
+                .fetch()
+                .stream()
+                .flatMap(row -> Stream.of(row.value1(), row.value2()))
+                .map(NUMBERED_ID::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.groupingBy(
+                        id -> Objects.toString(id.group(1), ""),
+                        Collectors.mapping(id -> id.group(2), Collectors.toList())));
+        digitsByPrefix.entrySet().stream()
+                .sorted(Comparator.comparingInt(form -> -form.getValue().size()))
+                .limit(MOST_PREFIXES)
+                .forEach(form -> {
+                    int zeros = Math.max(0, form.getValue().getFirst().length() - number.length());
+                    ids.add(form.getKey() + number);
+                    ids.add(form.getKey() + "0".repeat(zeros) + number);
+                });
+        return ids;
+    }
+
+    /** The payments with one of these ids, ours or the provider's. */
+    static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
         return sql.selectFrom(PAYMENTS)
-                .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.eq(text))
+                .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS)
                         .where(DSL.or(accounts(sql).stream()
                                 .map(account -> PAYMENTS.PROVIDER
                                         .eq(account.provider())
                                         .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account.name())))
                                 .toList()))
-                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(text)))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
     }
 
@@ -91,9 +137,9 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch(row -> new Account(row.value1(), row.value2()));
     }
 
-    private static List<Long> named(DSLContext sql, String text) {
-        Select<Record1<Long>> named = ids(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.eq(text)))
-                .union(ids(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
+    private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
+        Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.eq(text)))
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(PROVIDER_OBSERVATIONS)
                         .straightJoin(REFUND_JOBS)
@@ -103,7 +149,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                         // Banks print the reference in groups.
                         .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(text, withoutBlanks(text))));
         for (Account account : accounts(sql)) {
-            named = named.union(ids(DSL.and(
+            named = named.union(jobs(DSL.and(
                     REFUND_JOBS.PROVIDER.eq(account.provider()),
                     REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()),
                     REFUND_JOBS.PROVIDER_KEY.eq(text))));
@@ -111,7 +157,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         return sql.fetch(named).map(Record1::value1);
     }
 
-    private static Select<Record1<Long>> ids(Condition which) {
+    private static Select<Record1<Long>> jobs(Condition which) {
         return DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(which);
     }
 

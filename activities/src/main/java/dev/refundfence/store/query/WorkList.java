@@ -2,6 +2,7 @@ package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
@@ -12,6 +13,8 @@ import dev.refundfence.store.review.Reviews;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -111,6 +114,22 @@ public final class WorkList {
                         .limit(1)
                         .fetchOptional(Records.mapping(Item::new)))
                 .orElse(null);
+    }
+
+    /** The ids of those items that wait for the approval of what this operator proposed or asked for. */
+    public Set<Long> begunBy(String operator, List<Item> items) {
+        return transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.JOB_ID)
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.ID.in(items.stream()
+                        .flatMap(item -> Stream.ofNullable(item.proposal()))
+                        .toList()))
+                .and(REVIEW_RESOLUTIONS.PROPOSED_BY.eq(operator))
+                .union(DSL.select(REFUND_JOBS.ID)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
+                        .and(REFUND_JOBS.HOLD.isNotNull())
+                        .and(REFUND_JOBS.REQUESTED_BY.eq(operator)))
+                .fetchSet(REVIEW_RESOLUTIONS.JOB_ID));
     }
 
     /** The database's time, with which a refund's events can be compared. */

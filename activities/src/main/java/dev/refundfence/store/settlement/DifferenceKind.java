@@ -5,14 +5,16 @@ import java.util.Locale;
 /** The ways in which a settlement file and the books can differ about one refund, the most urgent first. */
 public enum DifferenceKind {
     TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
-    OTHER_AMOUNT("Another amount", "The file and the books have different amounts. Ask the provider which one moved."),
+    OTHER_AMOUNT(
+            "Another amount",
+            "The file and the books have different amounts. See in the provider's dashboard which one was paid."),
     CAME_BACK(
             "Came back",
             "The refund failed or was returned, so the customer may still be owed the money."
                     + " It is open while our books still count the refund."),
     NOT_IN_BOOKS(
             "In the file, not in the books",
-            "The provider shows a refund that we do not know, or that did not succeed in our books. Find out who made it."),
+            "The provider shows a refund that we do not know, or that did not succeed in our books. Search the provider's dashboard for its id to see who made it."),
     MISSING(
             "In the books, not in the file",
             "No file has it, and the provider's delay has passed. Bring any file that you skipped, then ask the provider."),

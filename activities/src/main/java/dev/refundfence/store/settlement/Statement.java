@@ -71,6 +71,7 @@ public record Statement(
      * @param isReturn whether what is absent from the files is the refund's return
      * @param line the refund's row in the file; null if the file does not have it
      * @param inFile the amount; null with {@code line}
+     * @param providerPaymentId the payment that the file names; null if it names none
      * @param inBooks null if the books do not have it
      * @param explanation null unless a person has explained it
      */
@@ -82,13 +83,24 @@ public record Statement(
             boolean isReturn,
             @Nullable Long line,
             @Nullable Money inFile,
+            @Nullable String providerPaymentId,
             @Nullable InBooks inBooks,
             @Nullable Explanation explanation) {
 
         Difference explainedBy(@Nullable Explanation given) {
             return given == null
                     ? this
-                    : new Difference(name, false, providerRefundId, digest, isReturn, line, inFile, inBooks, given);
+                    : new Difference(
+                            name,
+                            false,
+                            providerRefundId,
+                            digest,
+                            isReturn,
+                            line,
+                            inFile,
+                            providerPaymentId,
+                            inBooks,
+                            given);
         }
     }
 

@@ -212,6 +212,7 @@ public final class Statements {
                 false,
                 line.line(),
                 line.amount(),
+                line.providerPaymentIds().stream().findFirst().orElse(null),
                 inBooks,
                 null));
     }
@@ -225,6 +226,7 @@ public final class Statements {
                 refund.providerRefundId(),
                 digest(kind, refund.isReturn() + " " + refund.books().amount()),
                 refund.isReturn(),
+                null,
                 null,
                 null,
                 refund.books(),

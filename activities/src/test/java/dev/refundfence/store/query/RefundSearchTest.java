@@ -91,6 +91,10 @@ public class RefundSearchTest {
             200.041 KWD                   | r-41
             2000.42 USD                   |
             200042                        |
+            41                            | r-41
+            Order no. #41                 | r-41
+            2000.42 euros                 | r-42
+            desk-41                       |
             R-41                          |
             r-4%                          |
             ' OR 1=1 --                   |
@@ -103,7 +107,10 @@ public class RefundSearchTest {
 
     @Test
     void payment_is_found_by_its_id_at_each_caller_and_at_its_provider() {
-        assertThat(search.payments("pay-3")).hasSize(2);
+        assertThat(search.payments("pay-3")).hasSize(2).isEqualTo(search.paymentsLike("3"));
+        assertThat(search.payments("3"))
+                .as("a refund is asked for by the whole id")
+                .isEmpty();
         assertThat(search.payments("pi_kioskpay-3"))
                 .singleElement()
                 .satisfies(found -> assertThat(found.payment().scope().value()).isEqualTo("kiosk"));
@@ -142,7 +149,7 @@ public class RefundSearchTest {
                         new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null),
                         "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
                 Arguments.of(
-                        new RefundFilter("15", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
+                        new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
                         "j.amount_minor = 1500 AND j.currency = 'EUR' AND completed_at"
                                 + second.formatted("completed_at")),
                 Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
