@@ -2,19 +2,16 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.reviews.ApprovalService;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals.Waiting;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -23,7 +20,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Approval before sending. Each form names its refunds as {@code scope/key/digest}, which binds it to what was shown. */
+/**
+ * Approval before sending. Each form names its refunds as {@code scope/key/digest/other}, which binds it to what was
+ * shown. {@code other} is what else had left the payment, in minor units.
+ */
 @Controller
 class ApprovalController {
 
@@ -41,17 +41,27 @@ class ApprovalController {
         this.refunds = refunds;
     }
 
+    private record Seen(String digest, long otherMinor) {}
+
     @GetMapping(LIST)
     String list(@RequestParam(defaultValue = "0") long after, Reader reader, Model model) {
         List<Waiting> found = service.waiting(after, PAGE + 1);
         List<Waiting> waiting = found.stream().limit(PAGE).toList();
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
-        Map<String, Long> sums = new TreeMap<>();
-        others.forEach(refund -> sums.merge(refund.currency(), refund.amountMinor(), Long::sum));
+        List<Waiting> plain = others.stream()
+                .filter(refund -> !refund.hasSameAmount() && refund.outsideMinor() == 0)
+                .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", others)
-                .addAttribute("sums", sums)
+                .addAttribute("plain", plain)
+                .addAttribute(
+                        "sums",
+                        Words.sums(
+                                plain.stream()
+                                        .map(refund -> new Money(refund.amountMinor(), refund.currency()))
+                                        .toList(),
+                                reader))
                 .addAttribute(
                         "later",
                         found.size() > PAGE
@@ -67,7 +77,7 @@ class ApprovalController {
             Reader reader,
             Model model,
             RedirectAttributes redirect) {
-        RefundKey refund = key(scope, key);
+        RefundKey refund = Stories.key(scope, key);
         Waiting waiting = service.waiting(refund);
         if (waiting == null) {
             Notice.refused(redirect, "This refund does not wait for an approval.");
@@ -81,16 +91,7 @@ class ApprovalController {
                 .addAttribute(
                         "earlier",
                         refunds
-                                .list(new RefundQueries.Page(
-                                        refund.scope(),
-                                        null,
-                                        waiting.paymentId(),
-                                        null,
-                                        null,
-                                        null,
-                                        null,
-                                        OTHER_REFUNDS))
-                                .items()
+                                .paidOrOpen(refund.scope(), waiting.paymentId(), waiting.amountMinor(), OTHER_REFUNDS)
                                 .stream()
                                 .filter(other -> !other.operationKey().equals(key))
                                 .toList());
@@ -99,7 +100,14 @@ class ApprovalController {
 
     @PostMapping(LIST + "/approve")
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
-        return decide(form, "approved", reader, redirect, (key, digest) -> service.approve(key, digest, reader.name()));
+        return decide(form, "approved", reader, redirect, (key, seen) -> {
+            Waiting now = service.waiting(key);
+            if (now != null && now.otherRefundsMinor() + now.outsideMinor() > seen.otherMinor()) {
+                throw StrictJson.invalid(
+                        "more of its payment was given back or asked for after you opened the page; look again");
+            }
+            service.approve(key, seen.digest(), reader.name());
+        });
     }
 
     @PostMapping(LIST + "/reject")
@@ -109,7 +117,7 @@ class ApprovalController {
                 "rejected",
                 reader,
                 redirect,
-                (key, digest) -> service.reject(key, digest, reason.strip(), reader.name()));
+                (key, seen) -> service.reject(key, seen.digest(), reason.strip(), reader.name()));
     }
 
     /** Each refund is decided by itself, so one refusal does not stop the others. */
@@ -118,7 +126,7 @@ class ApprovalController {
             String done,
             Reader reader,
             RedirectAttributes redirect,
-            BiConsumer<RefundKey, String> decision) {
+            BiConsumer<RefundKey, Seen> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE) {
@@ -128,11 +136,11 @@ class ApprovalController {
         List<String> refusals = new ArrayList<>();
         String next = LIST;
         for (String refund : chosen) {
-            String[] parts = (refund + "//").split("/", -1);
+            String[] parts = (refund + "///").split("/", -1);
             try {
-                RefundKey key = key(parts[0], parts[1]);
+                RefundKey key = Stories.key(parts[0], parts[1]);
                 next = form.getParameter("alone") == null ? LIST : reader.link(parts[0], parts[1]);
-                decision.accept(key, parts[2]);
+                decision.accept(key, new Seen(parts[2], parts[3].matches("\\d{1,18}") ? Long.parseLong(parts[3]) : 0));
             } catch (ProblemException refused) {
                 refusals.add(
                         parts[1] + " was not " + done + ": " + refused.problem().detail() + ".");
@@ -150,12 +158,5 @@ class ApprovalController {
 
     private static boolean isOwn(Waiting refund, Reader reader) {
         return reader.name().equalsIgnoreCase(refund.requestedBy());
-    }
-
-    private static RefundKey key(String scope, String key) {
-        if (!Scope.isValid(scope) || !OperationKey.isValid(key)) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund");
-        }
-        return new RefundKey(new Scope(scope), new OperationKey(key));
     }
 }

@@ -127,16 +127,8 @@ class AskController {
                 .addAttribute("stored", stored)
                 .addAttribute(
                         "earlier",
-                        refunds.list(new RefundQueries.Page(
-                                        stored.payment().scope(),
-                                        null,
-                                        line.paymentId(),
-                                        null,
-                                        null,
-                                        null,
-                                        null,
-                                        EARLIER_REFUNDS))
-                                .items());
+                        refunds.paidOrOpen(
+                                stored.payment().scope(), line.paymentId(), line.amountMinor(), EARLIER_REFUNDS));
         return "ask-preview";
     }
 

@@ -72,7 +72,7 @@ class AskFileController {
     @PostMapping(UPLOAD)
     String preview(@RequestParam String scope, HttpServletRequest request, Reader reader, Model model)
             throws IOException, ServletException {
-        Part part = request.getPart("file");
+        Part part = Uploads.file(request);
         byte[] bytes;
         try (InputStream file = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
             bytes = file.readAllBytes();

@@ -9,6 +9,7 @@ import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.web.util.HtmlUtils;
 
 /** Lists what can be decided together, by cause. Thread-safe. */
 @Component
@@ -26,8 +28,9 @@ final class Batches {
     static final String ORPHANS = "orphans";
     static final String EVENTS = "events";
 
-    // Keeps the page under 150 KB.
     static final int MOST_ROWS = 100;
+    // Of all rows, as HTML. Keeps the page under 150 KB.
+    private static final int MOST_BYTES = 130_000;
 
     private final WorkList work;
     private final Reviews reviews;
@@ -45,8 +48,31 @@ final class Batches {
      * @param action where it is sent
      * @param choices empty unless resolutions are proposed
      * @param effect what the button does, where there are no choices
+     * @param isFull whether more may wait
      */
-    record Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
+    record Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect, boolean isFull) {
+
+        /** Lists the first rows, as many as fit. */
+        Batch(String action, String button, List<Row> rows, List<Choice> choices, String effect) {
+            this(
+                    action,
+                    button,
+                    fitting(rows),
+                    choices,
+                    effect,
+                    rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
+        }
+
+        private static List<Row> fitting(List<Row> rows) {
+            int bytes = 0;
+            for (int i = 0; i < rows.size(); i++) {
+                bytes += rows.get(i).bytes();
+                if (bytes > MOST_BYTES) {
+                    return rows.subList(0, i);
+                }
+            }
+            return rows;
+        }
 
         public boolean needsReason() {
             return !action.endsWith("/approve");
@@ -65,10 +91,6 @@ final class Batches {
         public boolean hasChoice() {
             return rows.stream().anyMatch(row -> !row.value().isEmpty());
         }
-
-        public boolean isFull() {
-            return rows.size() == MOST_ROWS;
-        }
     }
 
     /**
@@ -83,7 +105,16 @@ final class Batches {
             String link,
             String detail,
             @Nullable Money amount,
-            Instant since) {}
+            Instant since) {
+
+        // The markup around a row takes less than 500.
+        private int bytes() {
+            return 500
+                    + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
+                            .getBytes(StandardCharsets.UTF_8)
+                            .length;
+        }
+    }
 
     /** Whether there is a form for this cause, and the reader's role may send it. */
     static boolean isOpenTo(String cause, Reader reader) {

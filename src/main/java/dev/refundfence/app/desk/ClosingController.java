@@ -5,6 +5,7 @@ import dev.refundfence.app.settlement.SettlementFormat;
 import dev.refundfence.app.settlement.SettlementProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.Statement;
 import dev.refundfence.store.settlement.Statement.Count;
@@ -63,8 +64,8 @@ class ClosingController {
             @Nullable Integer skip) {
 
         View {
-            since = since == null || since.isEmpty() ? null : since;
-            kind = kind == null || kind.isEmpty() ? null : kind;
+            since = since == null || since.isEmpty() ? null : Bounded.code(since);
+            kind = kind == null || kind.isEmpty() ? null : Bounded.code(kind);
         }
 
         String link() {
@@ -92,7 +93,7 @@ class ClosingController {
             Reader reader,
             Model model)
             throws IOException, ServletException {
-        Part part = request.getPart("file");
+        Part part = Uploads.file(request);
         String name = part == null ? "" : Objects.requireNonNullElse(part.getSubmittedFileName(), "");
         try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
             return "redirect:" + STATEMENT + "?id="
@@ -100,8 +101,12 @@ class ClosingController {
                             .bring(provider, bytes, new Settlements.Label(name, force, refunds), reader.name())
                             .id();
         } catch (ProblemException refused) {
-            List<String> lines =
-                    refused.problem().detail().lines().map(String::strip).toList();
+            List<String> lines = refused.problem()
+                    .detail()
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty())
+                    .toList();
             model.addAttribute(
                             Notice.ATTRIBUTE,
                             Notice.refusal(ErrorPages.sentence(lines.getFirst().replaceFirst(":$", ""))))

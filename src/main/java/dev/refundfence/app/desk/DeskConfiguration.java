@@ -11,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.MethodParameter;
@@ -23,6 +25,7 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
 /** Wires the desk's pages. Nothing here runs for a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
@@ -43,6 +46,12 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Bean
     BacklogCounts backlogCounts(Transactions transactions) {
         return new BacklogCounts(transactions);
+    }
+
+    // Else an error page at an address that ends in .txt is sent as plain text.
+    @Bean
+    InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
+        return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
     }
 
     @Override

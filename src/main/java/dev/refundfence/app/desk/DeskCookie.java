@@ -4,9 +4,10 @@ import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
-import org.springframework.web.util.WebUtils;
 
 /** The desk's cookies. Browsers send them only to {@code /desk}, and not with another site's forms. */
 enum DeskCookie {
@@ -23,8 +24,16 @@ enum DeskCookie {
 
     /** Empty if the browser sent none. */
     String read(HttpServletRequest request) {
-        Cookie sent = WebUtils.getCookie(request, cookie);
-        return sent == null ? "" : sent.getValue();
+        return all(request).stream().findFirst().orElse("");
+    }
+
+    /** There are several if a site on another port or subdomain has set one too. */
+    List<String> all(HttpServletRequest request) {
+        return Stream.ofNullable(request.getCookies())
+                .flatMap(Stream::of)
+                .filter(sent -> sent.getName().equals(cookie))
+                .map(Cookie::getValue)
+                .toList();
     }
 
     /** An empty value deletes the cookie. Only the zone is kept when the browser closes. */

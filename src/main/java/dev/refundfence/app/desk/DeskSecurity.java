@@ -131,6 +131,11 @@ class DeskSecurity {
             errors.write(request, response, ErrorPages.OTHER_SITE);
             return false;
         }
+        if (DeskCookie.SESSION.all(request).size() > 1
+                && !request.getServletPath().equals("/desk/logout")) {
+            errors.write(request, response, ErrorPages.TWO_SESSIONS);
+            return false;
+        }
         try {
             Operator operator = sessions.check(DeskCookie.SESSION.read(request), !isPolling(request));
             if (operator != null) {

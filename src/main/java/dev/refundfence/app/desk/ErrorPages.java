@@ -18,6 +18,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.util.StringUtils;
 import org.springframework.validation.BindException;
 import org.springframework.web.bind.ServletRequestBindingException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -43,6 +44,10 @@ class ErrorPages {
             403,
             "This request came from another site",
             "Nothing was changed. The desk accepts forms and downloads only from its own pages.");
+    static final Failure TWO_SESSIONS = new Failure(
+            403,
+            "Your browser sent two logins",
+            "Nothing was changed. Another site may have planted one. Delete this site's cookies, log in again and tell your administrator.");
     static final Failure OLD_FORM = new Failure(
             403,
             "This form is out of date",
@@ -113,9 +118,7 @@ class ErrorPages {
 
     /** Makes a sentence of a problem's detail. */
     static String sentence(String detail) {
-        return detail.substring(0, 1).toUpperCase(Locale.ROOT)
-                + detail.substring(1)
-                + (detail.endsWith(".") ? "" : ".");
+        return StringUtils.capitalize(detail) + (detail.endsWith(".") ? "" : ".");
     }
 
     private static ModelAndView page(Failure failure) {

@@ -89,7 +89,7 @@ class LoginController {
 
     @PostMapping("/desk/logout")
     String logOut(HttpServletRequest request, HttpServletResponse response) {
-        sessions.end(DeskCookie.SESSION.read(request));
+        DeskCookie.SESSION.all(request).forEach(sessions::end);
         DeskCookie.SESSION.write(request, response, "");
         return "redirect:/desk/login?why=out";
     }

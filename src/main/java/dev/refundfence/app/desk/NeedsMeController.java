@@ -1,7 +1,6 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.Money;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;
@@ -94,11 +93,7 @@ class NeedsMeController {
     }
 
     private static String sums(List<Total> totals, Reader reader) {
-        return Words.sums(
-                totals.stream()
-                        .map(total -> new Money(total.minor().longValueExact(), total.currency()))
-                        .toList(),
-                reader);
+        return Words.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact(), reader);
     }
 
     private List<Alert> alerts(Reader reader) {

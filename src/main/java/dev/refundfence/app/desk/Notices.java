@@ -36,7 +36,10 @@ final class Notices implements HandlerInterceptor {
 
     private static void show(HttpServletRequest request, HttpServletResponse response, ModelAndView page) {
         String[] parts = DeskCookie.NOTICE.read(request).split("\\.", -1);
-        if (parts.length == 2 && parts[1].equals(seal(request, parts[0]))) {
+        // Without a session anybody could make the seal.
+        if (((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()
+                && parts.length == 2
+                && parts[1].equals(seal(request, parts[0]))) {
             String text = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
             page.getModel().putIfAbsent(Notice.ATTRIBUTE, new Notice(text.startsWith("+"), text.substring(1)));
             DeskCookie.NOTICE.write(request, response, "");

@@ -57,9 +57,7 @@ final class Stories {
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.others(
                 details,
-                refunds.list(new RefundQueries.Page(
-                                key.scope(), null, refund.paymentId(), null, null, null, null, MOST_OTHERS))
-                        .items(),
+                refunds.paidOrOpen(key.scope(), refund.paymentId(), null, MOST_OTHERS),
                 payments.outsideMoney(key.scope(), refund.paymentId(), MOST_OTHERS),
                 reader);
         boolean mayHaveLostSend =

@@ -80,12 +80,11 @@ final class Timeline {
         return line.shortened();
     }
 
-    /** What else has left the payment: its later refunds, unless they ended unpaid, and money given back in other ways. */
+    /** What else has left the payment: the later ones of {@code ofPayment}, and money given back in other ways. */
     static List<Event> others(RefundDetails details, List<Refund> ofPayment, List<StoredEntry> outside, Reader reader) {
         Timeline line = new Timeline(details, reader);
         for (Refund other : ofPayment) {
-            if (other.createdAt().isAfter(details.refund().createdAt())
-                    && !other.state().matches("failed|cancelled|returned")) {
+            if (other.createdAt().isAfter(details.refund().createdAt())) {
                 line.add(
                         other.createdAt(),
                         "warn",

@@ -1,13 +1,17 @@
 package dev.refundfence.app.desk;
 
 import jakarta.servlet.MultipartConfigElement;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.StringUtils;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
@@ -31,6 +35,13 @@ class Uploads {
         servlet.setName("uploads");
         servlet.setMultipartConfig(new MultipartConfigElement("", largest, largest, IN_MEMORY));
         return servlet;
+    }
+
+    /** Null if the form has none. */
+    static @Nullable Part file(HttpServletRequest request) throws IOException, ServletException {
+        return StringUtils.startsWithIgnoreCase(request.getContentType(), "multipart/form-data")
+                ? request.getPart("file")
+                : null;
     }
 
     /** By the decoded path, as the servlet is chosen. */

@@ -5,13 +5,14 @@ import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.ResourceBundle;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
@@ -37,10 +38,16 @@ final class Words {
 
     /** {@code €45.00 + US$10.00}. */
     static String sums(List<Money> amounts, Reader reader) {
-        Map<String, Long> sums = new TreeMap<>();
-        amounts.forEach(amount -> sums.merge(amount.currency(), amount.minor(), Math::addExact));
-        return sums.entrySet().stream()
-                .map(sum -> reader.money(sum.getValue(), sum.getKey()))
+        return sums(amounts, Money::currency, amount -> BigInteger.valueOf(amount.minor()), reader);
+    }
+
+    /** No sum overflows: a provider may report any amount. */
+    static <T> String sums(List<T> items, Function<T, String> currency, Function<T, BigInteger> minor, Reader reader) {
+        return items.stream()
+                .collect(Collectors.toMap(currency, minor, BigInteger::add, TreeMap::new))
+                .entrySet()
+                .stream()
+                .map(sum -> reader.sum(sum.getValue(), sum.getKey()))
                 .collect(Collectors.joining(" + "));
     }
 

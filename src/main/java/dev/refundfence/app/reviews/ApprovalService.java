@@ -41,8 +41,10 @@ public final class ApprovalService {
     private final Approvals approvals;
     private final RefundIntake intake;
     private final WorkflowWaker waker;
+    private final Reviewers reviewers;
 
-    ApprovalService(Approvals approvals, RefundIntake intake, WorkflowWaker waker) {
+    ApprovalService(Approvals approvals, RefundIntake intake, WorkflowWaker waker, Reviewers reviewers) {
+        this.reviewers = reviewers;
         this.approvals = approvals;
         this.intake = intake;
         this.waker = waker;
@@ -80,6 +82,10 @@ public final class ApprovalService {
 
     /** Approves the refund as {@link Waiting#digest} covers it. For the role {@code approver}. */
     public void approve(RefundKey key, String digest, String operator) {
+        Waiting waiting = approvals.waiting(key);
+        if (waiting != null && waiting.requestedBy() != null) {
+            reviewers.requireStillOne(waiting.requestedBy());
+        }
         conclude(key, approvals.approve(key, digest, operator), "approved by " + operator);
     }
 

@@ -51,9 +51,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Bean
     ReviewService reviewService(
-            RefundsProperties properties, Reviews reviews, Resolutions resolutions, WorkflowWaker waker) {
+            RefundsProperties properties,
+            Reviews reviews,
+            Resolutions resolutions,
+            WorkflowWaker waker,
+            Reviewers reviewers) {
         return new ReviewService(
-                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waker);
+                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waker, reviewers);
     }
 
     @Bean

@@ -20,6 +20,7 @@ enum OperatorProblem implements ProblemCode {
     PROVIDER_REFUND_ID_TOO_LONG(422, "Provider refund id too long"),
     MOVED_MINOR_INVALID(422, "Moved amount invalid"),
     REVIEW_CHANGED(409, "Review changed"),
+    AUTHOR_REMOVED(409, "Author removed"),
     APPROVAL_CHANGED(409, "Approval changed"),
     TOO_EARLY(409, "Too early"),
     KEY_TOO_OLD(409, "Key too old"),

@@ -34,8 +34,11 @@ public final class ReviewService {
     private final Resolutions resolutions;
     private final FourEyes fourEyes;
     private final WorkflowWaker waker;
+    private final Reviewers reviewers;
 
-    ReviewService(Reviews reviews, Resolutions resolutions, FourEyes fourEyes, WorkflowWaker waker) {
+    ReviewService(
+            Reviews reviews, Resolutions resolutions, FourEyes fourEyes, WorkflowWaker waker, Reviewers reviewers) {
+        this.reviewers = reviewers;
         this.reviews = reviews;
         this.resolutions = resolutions;
         this.fourEyes = fourEyes;
@@ -44,7 +47,7 @@ public final class ReviewService {
 
     /** Returns this service without thresholds, because many small refunds add up to a large sum. */
     public ReviewService forBulk() {
-        return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waker);
+        return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waker, reviewers);
     }
 
     /** {@code status}: {@code applied} or {@code awaiting_approval}. */
@@ -93,6 +96,7 @@ public final class ReviewService {
                     OperatorProblem.REVIEW_CHANGED,
                     "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
         }
+        reviewers.requireStillOne(found.getFirst().proposedBy());
         return toOutcome(resolutions.approve(id, operator));
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.reviews.ResolutionBody;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
@@ -75,6 +77,22 @@ class WordsTest {
             })
     void a_login_leads_to_no_other_site(String next) {
         assertThat(LoginController.ownPage(next)).isEqualTo("/desk");
+    }
+
+    @Test
+    void a_sum_of_reported_amounts_does_not_overflow() {
+        assertThat(Words.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY")), READER))
+                .isEqualTo("JP¥9,223,372,036,854,775,812");
+    }
+
+    @Test
+    void a_list_of_long_texts_is_cut_and_says_so() {
+        var row = new Batches.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
+
+        var batch = new Batches.Batch("", "", Collections.nCopies(40, row), List.of(), "");
+
+        assertThat(batch.rows()).hasSizeBetween(10, 150_000 / 6_000);
+        assertThat(batch.isFull()).isTrue();
     }
 
     private static ResolutionBody paid(String amount, String currency) {

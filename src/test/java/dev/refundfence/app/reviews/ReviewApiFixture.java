@@ -100,6 +100,7 @@ final class ReviewApiFixture implements AutoCloseable {
         BulkController.class,
         ApprovalsController.class,
         ApprovalService.class,
+        Reviewers.class,
         EventsController.class,
         ProvidersController.class,
         Problems.class

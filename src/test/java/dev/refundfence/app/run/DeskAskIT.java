@@ -7,9 +7,12 @@ import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.RefundOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +131,35 @@ class DeskAskIT {
     }
 
     @Test
+    void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
+        shop.capture("order-8002", 10_000, "EUR");
+        String waiting = "/desk/approvals?after=" + newestRefund();
+        String approval = "/desk/approval?scope=boutique&key=" + ask("order-8002", "40", "0001 \u202E");
+        assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
+
+        shop.refunds().request(RefundOrder.of(SCOPE, "by-the-shop", "order-8002", 4_000, "EUR"));
+        assertThat(bob.press("Approve and send").text())
+                .contains("was not approved: more of its payment was given back");
+
+        IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
+        assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");
+        assertThat(bob.open(waiting).text())
+                .contains("€40.00 Same as another refund")
+                .doesNotContain("Approve all");
+    }
+
+    /** Returns the operation key. */
+    private static String ask(String payment, String amount, String reason) {
+        String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
+        assertThat(post(
+                        ann,
+                        "/desk/ask?key=" + key,
+                        Map.of("step", "send", "payment", payment, "amount", amount, "reason", reason)))
+                .contains("The refund is recorded");
+        return key;
+    }
+
+    @Test
     @Tag("long")
     @Tag("desk")
     void file_is_previewed_and_only_its_accepted_lines_are_asked_for_once() {
@@ -180,6 +212,7 @@ class DeskAskIT {
         assertThat(upload("x".repeat(70_000)).text()).contains("up to 60 KB");
         assertThat(upload("key,<img src=x>\n1,2").assertAccessible().text())
                 .contains("missing columns: operation_key", "unknown columns: key, <img src=x>");
+        assertThat(post(ann, "/desk/ask/file/preview", Map.of("scope", SCOPE))).contains("The file was not read");
     }
 
     @Test

@@ -83,6 +83,8 @@ class DeskClosingIT {
             assertThat(bring(ann, HEADER + line("re_excel", "-15")).text())
                     .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15'")
                     .doesNotContain("take it anyway");
+            assertThat(bring(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
+                    .contains("1 of 1 lines are wrong");
             assertThat(bring(ann, strangers).text()).contains("seems to be of another account");
             assertThat(bring(ann.toggle("take it anyway"), strangers).text())
                     .contains("20 differences are open.")

@@ -3,11 +3,15 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.refund.Sha256;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +114,29 @@ class DeskLoginIT {
                             .status())
                     .isEqualTo(200);
         }
+    }
+
+    @Test
+    void cookies_that_another_port_planted_show_no_notice_change_no_name_and_stop_no_logout() {
+        try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
+            BrowserContext cookies = ann.page.context();
+            String notice = Base64.getUrlEncoder().encodeToString("+We have moved".getBytes(StandardCharsets.UTF_8));
+            cookies.addCookies(List.of(planted("desk-notice", notice + "." + Sha256.hex(notice + " "), "/desk")));
+            assertThat(ann.open("/desk/login").text()).doesNotContain("We have moved");
+            ann.enter(stack.operators().first());
+            List<Cookie> own = cookies.cookies();
+
+            cookies.addCookies(
+                    List.of(planted("desk-session", "x", "/desk/close"), planted("desk-session", "x", "/desk/logout")));
+            assertThat(ann.open("/desk/close/statement.txt?id=1").text()).startsWith("Your browser sent two logins");
+            ann.open("/desk/zone").press("Log out");
+            cookies.addCookies(own);
+            assertThat(ann.open("/desk/zone").text()).contains("Your session has ended.");
+        }
+    }
+
+    private static Cookie planted(String name, String value, String path) {
+        return new Cookie(name, value).setDomain("127.0.0.1").setPath(path);
     }
 
     private static String chooseZone(DeskBrowser person, String token, String origin) {

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * {@link #markSwept} is the one write here.
  */
 public final class Jobs {
+    /** The states of a refund that has not given the customer money, and will not. */
+    public static final List<String> ENDED_UNPAID =
+            List.of(RefundState.FAILED.word(), RefundState.CANCELLED.word(), RefundState.RETURNED.word());
+
     private Jobs() {}
 
     public static Condition is(RefundKey key) {

@@ -186,6 +186,21 @@ public final class RefundQueries {
         return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }
 
+    /**
+     * The payment's refunds that are paid or may yet be, newest first.
+     *
+     * @param firstMinor those of this amount come first, so that the limit cannot hide them; null for none
+     */
+    public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, @Nullable Long firstMinor, int limit) {
+        return transactions.read(sql -> sql.select(REFUND)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.SCOPE.eq(scope.value()), REFUND_JOBS.PAYMENT_ID.eq(paymentId))
+                .and(REFUND_JOBS.STATE.notIn(Jobs.ENDED_UNPAID))
+                .orderBy(DSL.field(REFUND_JOBS.AMOUNT_MINOR.isDistinctFrom(firstMinor)), REFUND_JOBS.ID.desc())
+                .limit(limit)
+                .fetch(Record1::value1));
+    }
+
     private static Condition which(Page page) {
         Condition which = REFUND_JOBS.SCOPE.eq(page.scope().value());
         if (page.state() != null) {

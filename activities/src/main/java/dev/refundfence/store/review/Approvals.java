@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Records;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,8 @@ public final class Approvals {
      * @param since when it was accepted, by the database's clock
      * @param digest covers what would be sent; a decision must repeat it
      * @param outsideMinor what has left the payment other than by our refunds, which may be this very debt
+     * @param otherRefundsMinor what the payment's other refunds have given back or reserved
+     * @param hasSameAmount whether one of those has this amount
      */
     public record Waiting(
             long id,
@@ -63,9 +67,16 @@ public final class Approvals {
             @Nullable String requestedBy,
             Instant since,
             String digest,
-            long outsideMinor) {
+            long outsideMinor,
+            long otherRefundsMinor,
+            boolean hasSameAmount) {
 
-        static Waiting of(RefundJobsRecord row, String providerPaymentId, Long outsideMinor) {
+        static Waiting of(
+                RefundJobsRecord row,
+                String providerPaymentId,
+                Long outsideMinor,
+                Long refundsMinor,
+                Boolean hasSameAmount) {
             return new Waiting(
                     row.getId(),
                     row.getScope(),
@@ -80,7 +91,9 @@ public final class Approvals {
                     row.getRequestedBy(),
                     row.getCreatedAt(),
                     Holds.digest(row, providerPaymentId),
-                    outsideMinor);
+                    outsideMinor,
+                    refundsMinor - row.getAmountMinor(),
+                    hasSameAmount);
         }
     }
 
@@ -117,7 +130,19 @@ public final class Approvals {
     }
 
     private List<Waiting> held(Condition which, int limit) {
-        return transactions.read(sql -> sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID, PAYMENTS.OUTSIDE_MINOR)
+        var other = REFUND_JOBS.as("other");
+        Field<Boolean> hasSameAmount = DSL.field(DSL.exists(DSL.selectOne()
+                .from(other.forceIndex("ix_refund_jobs_payment"))
+                .where(other.SCOPE.eq(REFUND_JOBS.SCOPE), other.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .and(other.ID.ne(REFUND_JOBS.ID))
+                .and(other.AMOUNT_MINOR.eq(REFUND_JOBS.AMOUNT_MINOR))
+                .and(other.STATE.notIn(Jobs.ENDED_UNPAID))));
+        return transactions.read(sql -> sql.select(
+                        REFUND_JOBS,
+                        PAYMENTS.PROVIDER_PAYMENT_ID,
+                        PAYMENTS.OUTSIDE_MINOR,
+                        PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.RESERVED_MINOR),
+                        hasSameAmount)
                 .from(REFUND_JOBS)
                 .join(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))

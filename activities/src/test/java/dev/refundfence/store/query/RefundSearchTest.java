@@ -3,6 +3,7 @@ package dev.refundfence.store.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
 import java.math.BigInteger;
@@ -114,6 +115,16 @@ public class RefundSearchTest {
         assertThat(search.payments("pi_kioskpay-3"))
                 .singleElement()
                 .satisfies(found -> assertThat(found.payment().scope().value()).isEqualTo("kiosk"));
+    }
+
+    @Test
+    void neither_newer_nor_failed_refunds_of_a_payment_hide_one_of_the_same_amount() {
+        RefundQueries queries = new RefundQueries(store.transactions);
+
+        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-3", 200_003L, 1))
+                .extracting(RefundDetails.Refund::operationKey)
+                .containsExactly("r-3");
+        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-10", null, 1)).isEmpty();
     }
 
     static Stream<Arguments> filters() {
