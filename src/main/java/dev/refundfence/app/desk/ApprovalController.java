@@ -20,10 +20,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/**
- * Approval before sending. Each form names its refunds as {@code scope/key/digest/other}, which binds it to what was
- * shown. {@code other} is what else had left the payment, in minor units.
- */
+/** Approval before sending. Each form is bound to what was shown of its refunds. */
 @Controller
 class ApprovalController {
 
@@ -41,7 +38,38 @@ class ApprovalController {
         this.refunds = refunds;
     }
 
-    private record Seen(String digest, long otherMinor) {}
+    /** What a page showed of a refund. {@code otherMinor}: what else had left its payment. */
+    record Seen(String scope, String key, String digest, long otherMinor, boolean hasSameAmount) {
+
+        static Seen of(Waiting refund) {
+            return new Seen(
+                    refund.scope(),
+                    refund.operationKey(),
+                    refund.digest(),
+                    refund.otherRefundsMinor() + refund.outsideMinor(),
+                    refund.hasSameAmount());
+        }
+
+        /** A missing part means that no other money was shown. */
+        static Seen read(String value) {
+            String[] parts = (value + "////").split("/", -1);
+            return new Seen(
+                    parts[0],
+                    parts[1],
+                    parts[2],
+                    parts[3].matches("\\d{1,18}") ? Long.parseLong(parts[3]) : 0,
+                    parts[4].equals("true"));
+        }
+
+        /** As a form carries it. */
+        String value() {
+            return String.join("/", scope, key, digest, "" + otherMinor, "" + hasSameAmount);
+        }
+
+        boolean isStale(Seen now) {
+            return now.otherMinor != otherMinor || now.hasSameAmount != hasSameAmount;
+        }
+    }
 
     @GetMapping(LIST)
     String list(@RequestParam(defaultValue = "0") long after, Reader reader, Model model) {
@@ -50,7 +78,7 @@ class ApprovalController {
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
         List<Waiting> plain = others.stream()
-                .filter(refund -> !refund.hasSameAmount() && refund.outsideMinor() == 0)
+                .filter(refund -> Seen.of(refund).otherMinor() == 0)
                 .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", others)
@@ -102,9 +130,8 @@ class ApprovalController {
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
         return decide(form, "approved", reader, redirect, (key, seen) -> {
             Waiting now = service.waiting(key);
-            if (now != null && now.otherRefundsMinor() + now.outsideMinor() > seen.otherMinor()) {
-                throw StrictJson.invalid(
-                        "more of its payment was given back or asked for after you opened the page; look again");
+            if (now != null && seen.isStale(Seen.of(now))) {
+                throw StrictJson.invalid("its payment has had other refunds since you opened the page; look again");
             }
             service.approve(key, seen.digest(), reader.name());
         });
@@ -136,14 +163,14 @@ class ApprovalController {
         List<String> refusals = new ArrayList<>();
         String next = LIST;
         for (String refund : chosen) {
-            String[] parts = (refund + "///").split("/", -1);
+            Seen seen = Seen.read(refund);
             try {
-                RefundKey key = Stories.key(parts[0], parts[1]);
-                next = form.getParameter("alone") == null ? LIST : reader.link(parts[0], parts[1]);
-                decision.accept(key, new Seen(parts[2], parts[3].matches("\\d{1,18}") ? Long.parseLong(parts[3]) : 0));
+                RefundKey key = Stories.key(seen.scope(), seen.key());
+                next = form.getParameter("alone") == null ? LIST : reader.link(seen.scope(), seen.key());
+                decision.accept(key, seen);
             } catch (ProblemException refused) {
-                refusals.add(
-                        parts[1] + " was not " + done + ": " + refused.problem().detail() + ".");
+                refusals.add(seen.key() + " was not " + done + ": "
+                        + refused.problem().detail() + ".");
             }
         }
         int count = chosen.length - refusals.size();

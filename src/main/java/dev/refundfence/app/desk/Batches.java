@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -98,6 +99,7 @@ final class Batches {
      *
      * @param value what the form sends: it names what was seen; empty if the reader cannot decide this one
      * @param link empty if it has no page
+     * @param needsCheck whether other money has left its payment; it is then not ticked beforehand
      */
     record Row(
             String value,
@@ -105,11 +107,16 @@ final class Batches {
             String link,
             String detail,
             @Nullable Money amount,
-            Instant since) {
+            Instant since,
+            boolean needsCheck) {
 
-        // The markup around a row takes less than 500.
+        Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
+            this(value, name, link, detail, amount, since, false);
+        }
+
+        // The markup around a row takes less than 600.
         private int bytes() {
-            return 500
+            return 600
                     + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
@@ -143,6 +150,7 @@ final class Batches {
                                         "" + item.id(),
                                         item,
                                         item.scope() + " · " + Words.provider(item.provider()),
+                                        false,
                                         reader))
                                 .toList(),
                         List.of(),
@@ -184,11 +192,14 @@ final class Batches {
         if (together(cause).isEmpty()) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these refunds cannot be decided together");
         }
-        List<Row> rows = items(cause).stream()
+        List<Item> items = items(cause);
+        Set<Long> toCheck = work.withOtherMoney(items);
+        List<Row> rows = items.stream()
                 .map(item -> row(
                         item.scope() + "/" + item.operationKey() + "/" + item.attempt(),
                         item,
                         item.scope() + " · " + Words.provider(item.provider()),
+                        toCheck.contains(item.id()),
                         reader))
                 .toList();
         List<Choice> choices = together(cause).stream()
@@ -200,6 +211,7 @@ final class Batches {
     private List<Row> proposals(Reader reader) {
         Map<Long, Item> items = new HashMap<>();
         items(WorkList.PROPOSED).forEach(item -> items.put(item.proposal(), item));
+        Set<Long> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             String value = proposal.proposedBy().equalsIgnoreCase(reader.name())
@@ -215,7 +227,7 @@ final class Batches {
                             proposal.proposedBy(),
                             proposal.reason(),
                             proposal.evidence());
-            rows.add(row(value, item, detail, reader));
+            rows.add(row(value, item, detail, toCheck.contains(item.id()), reader));
         }
         return rows;
     }
@@ -238,13 +250,14 @@ final class Batches {
         return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
     }
 
-    private static Row row(String value, Item item, String detail, Reader reader) {
+    private static Row row(String value, Item item, String detail, boolean needsCheck, Reader reader) {
         return new Row(
                 value,
                 item.operationKey(),
                 reader.link(item.scope(), item.operationKey()),
                 detail,
                 new Money(item.amountMinor(), item.currency()),
-                item.since());
+                item.since(),
+                needsCheck);
     }
 }

@@ -79,7 +79,8 @@ class ClosingController {
             Count count, List<Difference> rows, @Nullable String more) {}
 
     @GetMapping("/desk/close")
-    String files(Model model) {
+    String files(Reader reader, Model model) {
+        model.addAttribute("yesterday", FindController.shortcuts(reader).get("Yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
         return "close";
     }
@@ -116,7 +117,7 @@ class ClosingController {
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(SettlementProblem.FILE_DOUBTFUL.word()));
-            return files(model);
+            return files(reader, model);
         }
     }
 

@@ -113,6 +113,10 @@ class FindController {
                 .addAttribute("days", days)
                 .addAttribute("givenBack", filter.givenBack())
                 .addAttribute("shortcuts", shortcuts(reader))
+                .addAttribute(
+                        "isFiltered",
+                        !query.with("q", "").with("zone", "").values().isEmpty()
+                                && !shortcuts(reader).containsValue(query.at(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("scopes", search.scopes())
                 .addAttribute(
@@ -204,7 +208,7 @@ class FindController {
     }
 
     /** The addresses name their days, so they mean the same tomorrow. */
-    private static Map<String, String> shortcuts(Reader reader) {
+    static Map<String, String> shortcuts(Reader reader) {
         LocalDate today = LocalDate.ofInstant(reader.now(), reader.zone());
         LocalDate first = today.withDayOfMonth(1);
         Map<String, String> shortcuts = new LinkedHashMap<>();

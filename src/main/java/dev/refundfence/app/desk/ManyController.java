@@ -4,7 +4,9 @@ import dev.refundfence.app.reviews.ResolutionBody;
 import dev.refundfence.app.reviews.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
@@ -230,6 +232,7 @@ class ManyController {
         return states(fields.getOrDefault("refund", List.of()).stream()
                 .limit(Batches.MOST_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
+                .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
                 .map(parts -> new Result(parts[0], parts[1], true, ""))
                 .toList());
     }

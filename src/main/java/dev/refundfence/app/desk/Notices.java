@@ -7,12 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.support.RequestContextUtils;
 
 /** Carries a {@link Notice} across a redirect in a cookie. Spring's own way needs a session in one instance's memory. */
 final class Notices implements HandlerInterceptor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
 
     // In characters. A cookie holds 4,096 bytes, and a character takes up to four after encoding.
     private static final int LONGEST = 900;
@@ -40,8 +44,14 @@ final class Notices implements HandlerInterceptor {
         if (((Reader) request.getAttribute(Reader.ATTRIBUTE)).isLoggedIn()
                 && parts.length == 2
                 && parts[1].equals(seal(request, parts[0]))) {
-            String text = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
-            page.getModel().putIfAbsent(Notice.ATTRIBUTE, new Notice(text.startsWith("+"), text.substring(1)));
+            try {
+                String text = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
+                page.getModel()
+                        .putIfAbsent(
+                                Notice.ATTRIBUTE, new Notice(text.startsWith("+"), text.replaceFirst("^[+-]", "")));
+            } catch (IllegalArgumentException madeByHand) {
+                LOG.debug("A damaged notice is dropped", madeByHand);
+            }
             DeskCookie.NOTICE.write(request, response, "");
         }
     }

@@ -1,18 +1,22 @@
 package dev.refundfence.app.desk;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -43,7 +47,7 @@ class SlowPages implements AutoCloseable {
     // Oldest first.
     private final Map<Key, CompletableFuture<ModelAndView>> pages = new LinkedHashMap<>();
 
-    private record Key(String reader, String address) {}
+    private record Key(String reader, ZoneId zone, String address) {}
 
     /** The result of {@code work}, or what it throws; else the waiting page, with {@code title}. */
     ModelAndView show(HttpServletRequest request, Reader reader, String title, Supplier<ModelAndView> work) {
@@ -51,7 +55,7 @@ class SlowPages implements AutoCloseable {
     }
 
     ModelAndView show(String address, Reader reader, String title, Supplier<ModelAndView> work) {
-        Key key = new Key(reader.name(), address);
+        Key key = new Key(reader.name(), reader.zone(), address);
         CompletableFuture<ModelAndView> page = start(key, work);
         try {
             ModelAndView done = page.get(WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -64,7 +68,7 @@ class SlowPages implements AutoCloseable {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return waiting(title, key);
-        } catch (TimeoutException | CancellationException notYet) {
+        } catch (TimeoutException notYet) {
             return waiting(title, key);
         }
     }
@@ -72,10 +76,14 @@ class SlowPages implements AutoCloseable {
     /** The waiting page asks this, and loads itself again when its result is there. */
     @GetMapping("/desk/ready")
     synchronized ResponseEntity<Void> ready(@RequestParam String address, Reader reader) {
-        CompletableFuture<ModelAndView> page = pages.get(new Key(reader.name(), address));
         return ResponseEntity.noContent()
-                .header("HX-Refresh", "" + (page == null || page.isDone()))
+                .header("HX-Refresh", "" + isReady(new Key(reader.name(), reader.zone(), address)))
                 .build();
+    }
+
+    private boolean isReady(Key key) {
+        CompletableFuture<ModelAndView> page = pages.get(key);
+        return page == null || page.isDone();
     }
 
     private synchronized CompletableFuture<ModelAndView> start(Key key, Supplier<ModelAndView> work) {
@@ -87,18 +95,23 @@ class SlowPages implements AutoCloseable {
                 .filter(other -> other.reader().equals(key.reader()))
                 .toList();
         if (own.size() == MOST_OF_A_READER) {
-            // Work that has begun runs to its end.
-            pages.remove(own.getFirst()).cancel(false);
+            Optional<Key> done = own.stream().filter(this::isReady).findFirst();
+            if (done.isEmpty()) {
+                // Its waiting page asks again.
+                return new CompletableFuture<>();
+            }
+            pages.remove(done.get());
         }
         CompletableFuture<ModelAndView> page = CompletableFuture.supplyAsync(work, threads);
         pages.put(key, page);
-        var unused = page.whenCompleteAsync(
-                (done, failure) -> forget(key, page),
-                CompletableFuture.delayedExecutor(KEPT.toSeconds(), TimeUnit.SECONDS));
+        // Weak, so that the timer does not keep a result in memory that was shown or has made room.
+        var weak = new WeakReference<>(page);
+        Executor later = CompletableFuture.delayedExecutor(KEPT.toSeconds(), TimeUnit.SECONDS);
+        var unused = page.whenComplete((done, failure) -> later.execute(() -> forget(key, weak.get())));
         return page;
     }
 
-    private synchronized void forget(Key key, CompletableFuture<ModelAndView> page) {
+    private synchronized void forget(Key key, @Nullable CompletableFuture<ModelAndView> page) {
         pages.remove(key, page);
     }
 

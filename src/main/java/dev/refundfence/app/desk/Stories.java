@@ -57,7 +57,7 @@ final class Stories {
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.others(
                 details,
-                refunds.paidOrOpen(key.scope(), refund.paymentId(), null, MOST_OTHERS),
+                refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS),
                 payments.outsideMoney(key.scope(), refund.paymentId(), MOST_OTHERS),
                 reader);
         boolean mayHaveLostSend =

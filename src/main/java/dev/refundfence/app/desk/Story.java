@@ -15,7 +15,6 @@ import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,23 +76,45 @@ record Story(
         return isHeld() ? "held" : Words.badge(refund());
     }
 
-    /** The newest report of the provider that names an amount; null if there is none. */
+    /** The provider's newest answer; null if none, or if it names no amount. Any reviewer can write a settlement file. */
     public @Nullable Observation report() {
-        return newest(seen -> !seen.kind().equals("resolution"));
-    }
-
-    /** The newest line of a settlement file that has another amount; null if there is none. */
-    public @Nullable Observation differingLine() {
-        return newest(seen -> seen.kind().equals("settlement") && seen.outcome().equals("mismatch"));
-    }
-
-    private @Nullable Observation newest(Predicate<Observation> which) {
         return details.evidence().reversed().stream()
-                .filter(seen ->
-                        seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency()))
-                .filter(which)
+                .filter(seen -> seen.verified() && !seen.kind().matches("resolution|settlement"))
+                .findFirst()
+                .filter(Story::hasAmount)
+                .orElse(null);
+    }
+
+    /** Whether the waiting proposal would book an amount or a refund id that {@link #report} does not have. */
+    public boolean booksUnreported() {
+        Resolved proposal = proposal();
+        if (proposal == null || proposal.providerRefundId() == null) {
+            return false;
+        }
+        Observation report = report();
+        Long minor = Objects.requireNonNullElse(proposal.movedMinor(), refund().amountMinor());
+        return report == null
+                || !proposal.providerRefundId().equals(report.providerRefundId())
+                || !minor.equals(report.amountMinor());
+    }
+
+    /** The newest line of a settlement file that has another amount than the books; null if there is none. */
+    public @Nullable Observation differingLine() {
+        Long minor = Objects.requireNonNullElse(refund().movedMinor(), refund().amountMinor());
+        String currency = Objects.requireNonNullElse(refund().movedCurrency(), refund().currency());
+        // A line in the payout's currency is no mismatch, and cannot be compared.
+        return details.evidence().reversed().stream()
+                .filter(Story::hasAmount)
+                .filter(seen -> seen.kind().equals("settlement")
+                        && (currency.equals(seen.currency())
+                                ? !minor.equals(seen.amountMinor())
+                                : seen.outcome().equals("mismatch")))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static boolean hasAmount(Observation seen) {
+        return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
     /** The proposal that waits for approval; null if none. */

@@ -75,16 +75,15 @@ record Summary(String known, String unknown, String next) {
                 Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
         String known = paid + " was refunded to the original payment method, as confirmed on " + closed + ".";
         String unknown = "When it shows on the customer's statement. For a card, that can take ten working days.";
-        String next = "Nothing more is needed from us.";
         return refund.bankReference() == null
                 ? new Summary(
                         known,
                         unknown + " The provider has not given us a bank reference.",
-                        next + " If the customer's bank wants a number, we ask the provider for one.")
+                        "If the customer's bank wants a number, we ask the provider for one.")
                 : new Summary(
                         known,
                         unknown,
-                        next + " The customer's bank can trace it by the reference " + refund.bankReference() + ".");
+                        "The customer's bank can trace it by the reference " + refund.bankReference() + ".");
     }
 
     private static Summary waitingForPerson(Story story, Item work) {

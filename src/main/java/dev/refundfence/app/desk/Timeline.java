@@ -80,15 +80,21 @@ final class Timeline {
         return line.shortened();
     }
 
-    /** What else has left the payment: the later ones of {@code ofPayment}, and money given back in other ways. */
+    /** What else has left the payment: the later or equal ones of {@code ofPayment}, and money given back in other ways. */
     static List<Event> others(RefundDetails details, List<Refund> ofPayment, List<StoredEntry> outside, Reader reader) {
         Timeline line = new Timeline(details, reader);
+        Refund own = details.refund();
         for (Refund other : ofPayment) {
-            if (other.createdAt().isAfter(details.refund().createdAt())) {
+            boolean isLater = other.createdAt().isAfter(own.createdAt());
+            if (isLater
+                    || (other.amountMinor() == own.amountMinor()
+                            && !other.operationKey().equals(own.operationKey()))) {
                 line.add(
                         other.createdAt(),
                         "warn",
-                        "A later refund of this payment was asked for",
+                        isLater
+                                ? "A later refund of this payment was asked for"
+                                : "An earlier refund of this payment has the same amount",
                         reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey()
                                 + (other.state().equals("succeeded") ? " · refunded" : " · still open"));
             }
@@ -126,7 +132,7 @@ final class Timeline {
         }
         String source = switch (seen.kind()) {
             case "event" -> "Message from " + provider + ": ";
-            case "settlement" -> "In the settlement file: ";
+            case "settlement" -> "In a settlement file that one of us brought: ";
             default -> "Answer from " + provider + ": ";
         };
         String tone = switch (seen.outcome()) {
@@ -187,7 +193,8 @@ final class Timeline {
         switch (change.cause()) {
             case "completed", "confirm_succeeded" -> add(change.at(), "good", Words.of("change", "completed"), null);
             case "confirm_nothing_moved" -> add(change.at(), "bad", Words.of("change", "failed"), null);
-            case "refused", "failed", "returned" -> add(change.at(), "bad", title, Words.of("failure", reason));
+            case "refused", "failed", "returned" ->
+                add(change.at(), "bad", title, reason.equals("failed") ? null : Words.of("failure", reason));
             case "review" -> add(change.at(), "warn", title, Words.of("cause", reason.replaceFirst("(?s):.*", "")));
             case "taken_over", "reopened", "cancelled" -> add(change.at(), "", title, null);
             default -> {

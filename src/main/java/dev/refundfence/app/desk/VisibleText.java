@@ -16,7 +16,8 @@ import org.thymeleaf.templatemode.TemplateMode;
 @Component
 final class VisibleText extends AbstractDialect implements IPostProcessorDialect {
 
-    private static final Pattern CONTROLS = Pattern.compile("[\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
+    private static final Pattern CONTROLS =
+            Pattern.compile("[\\x{061C}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     VisibleText() {
         super("visible text");

@@ -2,9 +2,11 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.Money;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Approvals.Waiting;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +72,7 @@ final class Words {
 
     /** What deciding many of this cause is called. */
     public String together(String cause) {
-        return (cause.equals(WorkList.RETURNED) ? "Handle" : step(cause).equals("Approve") ? "Approve" : "Decide")
-                + " together";
+        return (cause.equals(WorkList.RETURNED) ? "Handle" : isApproval(cause) ? "Approve" : "Decide") + " together";
     }
 
     /** Whether this resolution is the usual one for this cause. */
@@ -90,6 +91,16 @@ final class Words {
             return "transferred";
         }
         return refund.state().equals("ready") && refund.nextRunAt() == null ? "held" : refund.state();
+    }
+
+    /** The value by which a form names a refund that waits for approval. */
+    public String seen(Waiting refund) {
+        return ApprovalController.Seen.of(refund).value();
+    }
+
+    /** Whether the next step for this cause is an approval. */
+    public boolean isApproval(String cause) {
+        return cause.equals(WorkList.PROPOSED) || cause.equals(WorkList.HELD + Hold.APPROVAL.word());
     }
 
     public String advice(String cause) {

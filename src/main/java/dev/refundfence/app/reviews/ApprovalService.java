@@ -82,9 +82,9 @@ public final class ApprovalService {
 
     /** Approves the refund as {@link Waiting#digest} covers it. For the role {@code approver}. */
     public void approve(RefundKey key, String digest, String operator) {
-        Waiting waiting = approvals.waiting(key);
-        if (waiting != null && waiting.requestedBy() != null) {
-            reviewers.requireStillOne(waiting.requestedBy());
+        String asker = approvals.askerUnlessDecided(key, digest);
+        if (asker != null) {
+            reviewers.requireReviewer(asker);
         }
         conclude(key, approvals.approve(key, digest, operator), "approved by " + operator);
     }

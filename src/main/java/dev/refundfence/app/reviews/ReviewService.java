@@ -96,7 +96,9 @@ public final class ReviewService {
                     OperatorProblem.REVIEW_CHANGED,
                     "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
         }
-        reviewers.requireStillOne(found.getFirst().proposedBy());
+        if (!reviews.isApplied(id)) {
+            reviewers.requireReviewer(found.getFirst().proposedBy());
+        }
         return toOutcome(resolutions.approve(id, operator));
     }
 

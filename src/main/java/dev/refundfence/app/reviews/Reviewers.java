@@ -18,8 +18,8 @@ final class Reviewers {
                 .toList();
     }
 
-    /** Throws a {@link ProblemException} otherwise. What a stolen account left behind must not count as one of two persons. */
-    void requireStillOne(String author) {
+    /** Throws a {@link ProblemException} unless the author is one, so that what a stolen account left behind is void. */
+    void requireReviewer(String author) {
         if (names.stream().noneMatch(author::equalsIgnoreCase)) {
             throw new ProblemException(
                     OperatorProblem.AUTHOR_REMOVED,

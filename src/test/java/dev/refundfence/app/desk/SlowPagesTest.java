@@ -58,11 +58,12 @@ class SlowPagesTest {
     }
 
     @Test
-    void a_readers_oldest_page_makes_room_for_the_fourth() {
+    void a_readers_fourth_page_is_not_begun_until_one_is_done() {
         List.of("/a", "/b", "/c", "/d").forEach(address -> show(address, ANN));
 
-        assertThat(List.of(isReady("/a"), isReady("/b"))).containsExactly(true, false);
-        gate.complete("");
+        assertThat(List.of(isReady("/a"), isReady("/c"), isReady("/d"))).containsExactly(false, false, true);
+        gate.complete(" done");
+        assertThat(result("/d", ANN)).endsWith("done");
     }
 
     @Test

@@ -42,7 +42,7 @@ class DeskClosingIT {
         String report = HEADER
                 + line(refund("closing1"), "-15.00")
                 + line(refund("closing2"), "-51.00")
-                + line("re_<img/src=x>", "-20.00");
+                + line("re_9Zk4", "-20.00");
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first()).follow("Closing the day");
 
@@ -53,11 +53,11 @@ class DeskClosingIT {
                     .contains(
                             "€51.00 €15.00 Refunded",
                             "In the file, not in the books 1 open",
-                            "re_<img/src=x> of payment pi_unknown · line 4");
+                            "re_9Zk4 of payment pi_unknown · line 4");
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
             ann.toggle("closing2")
-                    .toggle("re_<img")
+                    .toggle("re_9Zk4")
                     .press("Explain the ticked ones")
                     .awaitResult();
             assertThat(ann.text())
@@ -74,7 +74,7 @@ class DeskClosingIT {
     void without_javascript_a_wrong_file_is_refused_by_line_and_a_doubted_one_is_taken_on_request() throws IOException {
         String strangers = HEADER
                 + IntStream.range(0, 20)
-                        .mapToObj(i -> line("re_stranger" + i, "-1.00"))
+                        .mapToObj(i -> line("re_<img/src=x>" + i, "-1.00"))
                         .collect(Collectors.joining());
         try (var ann = DeskBrowser.withoutJavaScript(STACK.applicationUrl());
                 var vera = DeskBrowser.withoutJavaScript(STACK.applicationUrl())) {
@@ -88,12 +88,12 @@ class DeskClosingIT {
             assertThat(bring(ann, strangers).text()).contains("seems to be of another account");
             assertThat(bring(ann.toggle("take it anyway"), strangers).text())
                     .contains("20 differences are open.")
-                    .doesNotContain("re_stranger19");
-            assertThat(ann.follow("More of “In the file").awaitResult().text()).contains("re_stranger19");
+                    .doesNotContain("re_<img/src=x>19");
+            assertThat(ann.follow("More of “In the file").awaitResult().text()).contains("re_<img/src=x>19");
 
             String page = ann.page.url().substring(STACK.applicationUrl().length());
             assertThat(vera.logIn(SharedStack.VIEWER).open(page).awaitResult().text())
-                    .contains("re_stranger19")
+                    .contains("re_<img/src=x>19")
                     .doesNotContain("Explain the ticked ones");
         }
     }

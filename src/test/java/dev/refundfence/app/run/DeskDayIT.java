@@ -120,7 +120,7 @@ class DeskDayIT {
         ann.open("/desk").follow("Amount").show(2560, ColorScheme.LIGHT);
         assertThat(ann.page.locator("main").boundingBox().width)
                 .as("lines stay readable")
-                .isBetween(1500.0, 2000.0);
+                .isBetween(1200.0, 1700.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
         ann.follow("Decide together for “Our balance").assertAccessible();

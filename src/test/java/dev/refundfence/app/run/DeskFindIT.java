@@ -52,7 +52,7 @@ class DeskFindIT {
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), "owner", 1);
         owner = new Transactions(pool);
         List<RefundOrder> orders = List.of(
-                order(7730, 990, "EUR", "=cmd|' /C calc'!A0"),
+                order(7730, 990, "EUR", "order cancelled"),
                 order(7731, 4_237, "EUR", "missing part"),
                 order(7732, 129_900, "EUR", "returned unopened"),
                 order(7733, 12_800, "JPY", "late delivery"),
@@ -122,6 +122,10 @@ class DeskFindIT {
                         "in USD US$86.50 1 refund",
                         ", 23:59 order-7734")
                 .doesNotContain("return-7735");
+        owner.write(sql -> sql.execute(
+                "UPDATE refund_jobs SET reason = ? WHERE scope = ? AND operation_key = 'return-7730'",
+                "=cmd|' /C calc'!A0",
+                SCOPE));
         List<String> file = viewer.download("Export CSV");
         assertThat(file).hasSize(6);
         assertThat(file.getLast())
@@ -146,6 +150,8 @@ class DeskFindIT {
                     .contains("in JPY JP¥12,800");
             assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
                     .contains("return-7732");
+            ann.tabTo(ann.page.getByText("Filters and days"));
+            ann.page.keyboard().press("Enter");
             assertThat(ann.select("State", "Failed").press("Search").text()).contains("No refund matches");
             assertThat(ann.page.url()).contains("state=failed");
             assertThat(ann.follow("without the filters").text()).contains("return-7732");
@@ -173,7 +179,7 @@ class DeskFindIT {
         viewer.open("/desk/find")
                 .type("Search for", "wallet-order-7735/order-7735")
                 .press("Search");
-        assertThat(viewer.text()).contains("€48.00 captured, €16.00 left", SCRIPT);
+        assertThat(viewer.text()).contains("€48.00 was paid, €16.00 could still be refunded", SCRIPT);
         viewer.follow("order-7735").assertAccessible();
 
         assertThat(viewer.text())

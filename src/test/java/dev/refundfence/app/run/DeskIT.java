@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class DeskIT {
 
     private static final Money AMOUNT = new Money(1500, "EUR");
-    private static final String SAVE = "Save the decision";
+    private static final String SAVE = "Save";
     private static final String SCRIPT = "\"><img src=x onerror=alert(1)><script>alert([[${7*7}]])</script>";
 
     private static DeskScene scene;
@@ -68,7 +68,8 @@ class DeskIT {
         assertThat(ann.page.locator("main img, main script").count()).isZero();
         assertThat(ann.open("/desk").text()).containsPattern("Wait Decision waits for approval desk-paid .* yours");
         assertThat(bob.open("/desk").text()).contains("Approve Decision waits for approval desk-paid");
-        assertThat(bob.follow("desk-paid").text()).contains("Book €15.00", "Stripe said €15.01");
+        assertThat(bob.follow("desk-paid").text())
+                .contains("Book €15.00", "Stripe said €15.01", "does not have this amount");
 
         assertThat(bob.open(scene.page("refund", "desk-paid"))
                         .press("Approve: book €15.00")
@@ -164,6 +165,19 @@ class DeskIT {
         assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
+    }
+
+    @Test
+    void a_resend_is_not_approved_in_passing_if_its_payment_has_an_equal_refund() {
+        scene.refunded("desk-first", AMOUNT, "damaged");
+        scene.stripe.refuseNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
+        scene.shop.refunds().request(RefundOrder.of("desk-shop", "desk-second", "pay-desk-first", 1500, "EUR"));
+        scene.shop.awaitState("desk-second", "manual_review");
+
+        assertThat(decide(bob.open(scene.page("decide", "desk-second")), "Send it again", "and ask for approval"))
+                .contains("Check first", "An earlier refund of this payment has the same amount");
+        assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: its payment has other refunds");
+        assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -242,7 +243,8 @@ class DeskScaleIT {
             }
             String ready = "/desk/ready?address=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
             while (!get(ready).headers().allValues("HX-Refresh").contains("true")) {
-                Thread.sleep(Duration.ofMillis(400));
+                // As often as the page asks.
+                LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
             }
         }
     }

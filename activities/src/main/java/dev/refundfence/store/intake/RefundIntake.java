@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -153,7 +154,7 @@ public final class RefundIntake {
             RefundJobsRecord stored = Jobs.find(sql, key);
             return stored == null
                     ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
-                    : replay(sql, stored, DatabaseClock.read(sql));
+                    : replay(sql, stored, () -> DatabaseClock.read(sql));
         });
     }
 
@@ -246,16 +247,16 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        return stored == null ? null : replay(sql, stored, request, DatabaseClock.read(sql));
+        return stored == null ? null : replay(sql, stored, request, () -> DatabaseClock.read(sql));
     }
 
-    static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request, Instant now) {
+    static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request, Supplier<Instant> now) {
         return stored.getRequestHash().equals(request.hash())
                 ? replay(sql, stored, now)
                 : new Conflict(stored.getRequestHash(), request.hash());
     }
 
-    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, Instant now) {
+    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, Supplier<Instant> now) {
         // The attempt number cannot show this: a refused refund gets an attempt when evidence against it is looked up.
         boolean refused = stored.getState().equals(RefundState.FAILED.word())
                 && sql.fetchExists(
@@ -264,7 +265,7 @@ public final class RefundIntake {
                         REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
         return refused
                 ? storedRefusal(RefusalCode.of(stored.getFailureCode()))
-                : new AlreadyAccepted(Jobs.status(stored, now));
+                : new AlreadyAccepted(Jobs.status(stored, now.get()));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */

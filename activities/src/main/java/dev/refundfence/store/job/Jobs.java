@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #markSwept} is the one write here.
  */
 public final class Jobs {
-    /** The states of a refund that has not given the customer money, and will not. */
+    /** The states of a refund that has ended without its provider paying the customer. */
     public static final List<String> ENDED_UNPAID =
             List.of(RefundState.FAILED.word(), RefundState.CANCELLED.word(), RefundState.RETURNED.word());
 

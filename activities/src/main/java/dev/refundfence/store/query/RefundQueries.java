@@ -186,17 +186,16 @@ public final class RefundQueries {
         return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }
 
-    /**
-     * The payment's refunds that are paid or may yet be, newest first.
-     *
-     * @param firstMinor those of this amount come first, so that the limit cannot hide them; null for none
-     */
-    public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, @Nullable Long firstMinor, int limit) {
+    /** The payment's refunds that are paid or may yet be: those of {@code firstMinor}, then the largest, so that small ones hide none. */
+    public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> sql.select(REFUND)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(scope.value()), REFUND_JOBS.PAYMENT_ID.eq(paymentId))
                 .and(REFUND_JOBS.STATE.notIn(Jobs.ENDED_UNPAID))
-                .orderBy(DSL.field(REFUND_JOBS.AMOUNT_MINOR.isDistinctFrom(firstMinor)), REFUND_JOBS.ID.desc())
+                .orderBy(
+                        DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(firstMinor)),
+                        REFUND_JOBS.AMOUNT_MINOR.desc(),
+                        REFUND_JOBS.ID.desc())
                 .limit(limit)
                 .fetch(Record1::value1));
     }
@@ -230,15 +229,21 @@ public final class RefundQueries {
 
     private static RefundDetails details(DSLContext sql, RefundJobsRecord row) {
         long jobId = row.getId();
+        var claims = claims(sql, jobId);
+        var evidence = evidence(sql, jobId);
+        var transitions = transitions(sql, jobId);
+        var resolutions = resolutions(sql, jobId);
+        // The row is read last. A page with an old state and the newest history would never be told that it is out of
+        // date.
         return new RefundDetails(
                 sql.select(REFUND)
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.eq(jobId))
                         .fetchSingle(Record1::value1),
-                claims(sql, jobId),
-                evidence(sql, jobId),
-                transitions(sql, jobId),
-                resolutions(sql, jobId),
+                claims,
+                evidence,
+                transitions,
+                resolutions,
                 row.getHold(),
                 row.getRequestedBy(),
                 Approvals.decisions(sql, jobId));

@@ -76,7 +76,7 @@ record SearchText(List<Range> ranges, Condition matches) {
     static Set<String> ids(DSLContext sql, String text) {
         Set<String> ids = new HashSet<>(Set.of(text));
         Matcher typed = NUMBER.matcher(text);
-        if (!typed.matches()) {
+        if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
             return ids;
         }
         String number = typed.group(1);

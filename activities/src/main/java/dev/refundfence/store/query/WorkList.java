@@ -1,17 +1,21 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -127,9 +131,27 @@ public final class WorkList {
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
-                        .and(REFUND_JOBS.HOLD.isNotNull())
+                        .and(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
                         .and(REFUND_JOBS.REQUESTED_BY.eq(operator)))
                 .fetchSet(REVIEW_RESOLUTIONS.JOB_ID));
+    }
+
+    /** The ids of those items whose payment has another refund that is paid or open, or has lost money in another way. */
+    public Set<Long> withOtherMoney(Collection<Item> items) {
+        var other = REFUND_JOBS.as("other");
+        return transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .straightJoin(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
+                .and(PAYMENTS.OUTSIDE_MINOR
+                        .gt(0L)
+                        .orExists(DSL.selectOne()
+                                .from(other.forceIndex("ix_refund_jobs_payment"))
+                                .where(other.SCOPE.eq(REFUND_JOBS.SCOPE), other.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                                .and(other.ID.ne(REFUND_JOBS.ID))
+                                .and(other.STATE.notIn(Jobs.ENDED_UNPAID))))
+                .fetchSet(REFUND_JOBS.ID));
     }
 
     /** The database's time, with which a refund's events can be compared. */

@@ -152,6 +152,17 @@ public final class Approvals {
                 .fetch(Records.mapping(Waiting::of)));
     }
 
+    /** The operator who asked for the refund; null if none did, or if what {@code digest} covers is decided already. */
+    public @Nullable String askerUnlessDecided(RefundKey key, String digest) {
+        return transactions.read(sql -> sql.select(REFUND_JOBS.REQUESTED_BY)
+                .from(REFUND_JOBS)
+                .where(Jobs.is(key))
+                .andNotExists(DSL.selectOne()
+                        .from(REFUND_APPROVALS)
+                        .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID), REFUND_APPROVALS.DIGEST.eq(digest)))
+                .fetchOne(REFUND_JOBS.REQUESTED_BY));
+    }
+
     /** A refund's decisions, the oldest first, in the caller's transaction. */
     public static List<Decided> decisions(DSLContext sql, long jobId) {
         return sql.select(

@@ -209,6 +209,12 @@ public final class Reviews {
                 .fetch(Records.mapping(ProposalSummary::new)));
     }
 
+    /** Whether the proposal with this id was applied. */
+    public boolean isApplied(long id) {
+        return transactions.read(sql -> sql.fetchExists(
+                REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id), REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
+    }
+
     /** The refund's current version and amount; null if there is no such refund. */
     public @Nullable Snapshot snapshot(RefundKey key) {
         return transactions.read(sql -> {

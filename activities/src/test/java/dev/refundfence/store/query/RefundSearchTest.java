@@ -95,6 +95,7 @@ public class RefundSearchTest {
             41                            | r-41
             Order no. #41                 | r-41
             2000.42 euros                 | r-42
+            EUR 41                        |
             desk-41                       |
             R-41                          |
             r-4%                          |
@@ -124,7 +125,7 @@ public class RefundSearchTest {
         assertThat(queries.paidOrOpen(new Scope("shop"), "pay-3", 200_003L, 1))
                 .extracting(RefundDetails.Refund::operationKey)
                 .containsExactly("r-3");
-        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-10", null, 1)).isEmpty();
+        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-10", 1_500, 1)).isEmpty();
     }
 
     static Stream<Arguments> filters() {
