@@ -60,7 +60,6 @@ final class ApprovalsCommand implements Callable<Integer> {
                             "amount_minor",
                             "currency",
                             "outside_minor",
-                            "has_same_amount",
                             "provider",
                             "requested_by",
                             "since"));

@@ -8,6 +8,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals.Waiting;
+import dev.refundfence.store.review.OtherRefunds;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,36 +39,26 @@ class ApprovalController {
         this.refunds = refunds;
     }
 
-    /** What a page showed of a refund. {@code otherMinor}: what else had left its payment. */
-    record Seen(String scope, String key, String digest, long otherMinor, boolean hasSameAmount) {
+    /** What a page showed of a refund. {@code others} changes whenever other money leaves its payment. */
+    record Seen(String scope, String key, String digest, String others) {
 
         static Seen of(Waiting refund) {
+            OtherRefunds others = refund.otherRefunds();
             return new Seen(
                     refund.scope(),
                     refund.operationKey(),
                     refund.digest(),
-                    refund.otherRefundsMinor() + refund.outsideMinor(),
-                    refund.hasSameAmount());
+                    others.newestId() + "-" + others.minor() + "-" + refund.outsideMinor());
         }
 
-        /** A missing part means that no other money was shown. */
         static Seen read(String value) {
-            String[] parts = (value + "////").split("/", -1);
-            return new Seen(
-                    parts[0],
-                    parts[1],
-                    parts[2],
-                    parts[3].matches("\\d{1,18}") ? Long.parseLong(parts[3]) : 0,
-                    parts[4].equals("true"));
+            String[] parts = (value + "///").split("/", -1);
+            return new Seen(parts[0], parts[1], parts[2], parts[3]);
         }
 
         /** As a form carries it. */
         String value() {
-            return String.join("/", scope, key, digest, "" + otherMinor, "" + hasSameAmount);
-        }
-
-        boolean isStale(Seen now) {
-            return now.otherMinor != otherMinor || now.hasSameAmount != hasSameAmount;
+            return String.join("/", scope, key, digest, others);
         }
     }
 
@@ -78,7 +69,7 @@ class ApprovalController {
         List<Waiting> others =
                 waiting.stream().filter(refund -> !isOwn(refund, reader)).toList();
         List<Waiting> plain = others.stream()
-                .filter(refund -> Seen.of(refund).otherMinor() == 0)
+                .filter(refund -> refund.otherRefunds().equals(OtherRefunds.NONE) && refund.outsideMinor() == 0)
                 .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", others)
@@ -130,7 +121,7 @@ class ApprovalController {
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
         return decide(form, "approved", reader, redirect, (key, seen) -> {
             Waiting now = service.waiting(key);
-            if (now != null && seen.isStale(Seen.of(now))) {
+            if (now != null && !seen.others().equals(Seen.of(now).others())) {
                 throw StrictJson.invalid("its payment has had other refunds since you opened the page; look again");
             }
             service.approve(key, seen.digest(), reader.name());

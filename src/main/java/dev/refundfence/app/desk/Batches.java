@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Item;
@@ -32,6 +33,14 @@ final class Batches {
     static final int MOST_ROWS = 100;
     // Of all rows, as HTML. Keeps the page under 150 KB.
     private static final int MOST_BYTES = 130_000;
+
+    // Each of these rests on facts of its own.
+    private static final Set<Resolution> ONE_BY_ONE = Set.of(Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY);
+    private static final Set<String> SHOWN_BY_PROVIDER = Set.of(
+            ReviewReason.AMOUNT_MISMATCH.word(),
+            ReviewReason.AMBIGUOUS_LOOKUP.word(),
+            ReviewReason.PENDING_TOO_LONG.word());
+    private static final String OTHER_REFUNDS = "Check first: its payment has other refunds.";
 
     private final WorkList work;
     private final Reviews reviews;
@@ -88,7 +97,7 @@ final class Batches {
                     reader);
         }
 
-        /** False if the reader proposed them all. */
+        /** False if no row can be ticked. */
         public boolean hasChoice() {
             return rows.stream().anyMatch(row -> !row.value().isEmpty());
         }
@@ -99,7 +108,7 @@ final class Batches {
      *
      * @param value what the form sends: it names what was seen; empty if the reader cannot decide this one
      * @param link empty if it has no page
-     * @param needsCheck whether other money has left its payment; it is then not ticked beforehand
+     * @param warning empty if there is none; a row with one is not ticked beforehand
      */
     record Row(
             String value,
@@ -108,10 +117,10 @@ final class Batches {
             String detail,
             @Nullable Money amount,
             Instant since,
-            boolean needsCheck) {
+            String warning) {
 
         Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
-            this(value, name, link, detail, amount, since, false);
+            this(value, name, link, detail, amount, since, "");
         }
 
         // The markup around a row takes less than 600.
@@ -150,7 +159,7 @@ final class Batches {
                                         "" + item.id(),
                                         item,
                                         item.scope() + " · " + Words.provider(item.provider()),
-                                        false,
+                                        "",
                                         reader))
                                 .toList(),
                         List.of(),
@@ -181,10 +190,9 @@ final class Batches {
         };
     }
 
-    /** Each of the others needs facts of its own. */
     static List<Resolution> together(String cause) {
         return Choice.offeredFor(cause).stream()
-                .filter(offer -> offer != Resolution.CONFIRM_SUCCEEDED && offer != Resolution.PAID_ANOTHER_WAY)
+                .filter(offer -> !ONE_BY_ONE.contains(offer))
                 .toList();
     }
 
@@ -199,7 +207,7 @@ final class Batches {
                         item.scope() + "/" + item.operationKey() + "/" + item.attempt(),
                         item,
                         item.scope() + " · " + Words.provider(item.provider()),
-                        toCheck.contains(item.id()),
+                        toCheck.contains(item.id()) ? OTHER_REFUNDS : "",
                         reader))
                 .toList();
         List<Choice> choices = together(cause).stream()
@@ -214,7 +222,8 @@ final class Batches {
         Set<Long> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            String value = proposal.proposedBy().equalsIgnoreCase(reader.name())
+            boolean isAlone = ONE_BY_ONE.contains(Resolution.of(proposal.resolution()));
+            String value = isAlone || proposal.proposedBy().equalsIgnoreCase(reader.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
             Item item = Objects.requireNonNull(items.get(proposal.id()));
@@ -227,9 +236,16 @@ final class Batches {
                             proposal.proposedBy(),
                             proposal.reason(),
                             proposal.evidence());
-            rows.add(row(value, item, detail, toCheck.contains(item.id()), reader));
+            rows.add(row(value, item, detail, isAlone ? "Open it to approve it." : warning(item, toCheck), reader));
         }
         return rows;
+    }
+
+    private static String warning(Item item, Set<Long> withOtherMoney) {
+        if (SHOWN_BY_PROVIDER.contains(item.reason())) {
+            return "Check first: the provider shows a refund.";
+        }
+        return withOtherMoney.contains(item.id()) ? OTHER_REFUNDS : "";
     }
 
     private List<Row> orphans() {
@@ -250,7 +266,7 @@ final class Batches {
         return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
     }
 
-    private static Row row(String value, Item item, String detail, boolean needsCheck, Reader reader) {
+    private static Row row(String value, Item item, String detail, String warning, Reader reader) {
         return new Row(
                 value,
                 item.operationKey(),
@@ -258,6 +274,6 @@ final class Batches {
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),
-                needsCheck);
+                warning);
     }
 }

@@ -44,7 +44,7 @@ class ManyController {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManyController.class);
     private static final String WAITS = "Waits for a second person.";
-    private static final Pattern REFUND = Pattern.compile("([^/]+)/([^/]+)/(\\d{1,18})");
+    private static final Pattern REFUND = Pattern.compile("([^/]{1,64})/([^/]{1,128})/(\\d{1,18})");
     private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 

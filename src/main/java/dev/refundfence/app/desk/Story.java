@@ -85,17 +85,26 @@ record Story(
                 .orElse(null);
     }
 
-    /** Whether the waiting proposal would book an amount or a refund id that {@link #report} does not have. */
-    public boolean booksUnreported() {
+    /** Whether the waiting proposal books what {@link #report} does not have, or denies a refund that it has. */
+    public boolean contradictsReport() {
         Resolved proposal = proposal();
-        if (proposal == null || proposal.providerRefundId() == null) {
+        Observation report = report();
+        if (proposal == null) {
             return false;
         }
-        Observation report = report();
-        Long minor = Objects.requireNonNullElse(proposal.movedMinor(), refund().amountMinor());
+        if (proposal.providerRefundId() == null) {
+            return List.of(Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
+                            .contains(Resolution.of(proposal.resolution()))
+                    && report != null
+                    && !report.outcome().equals("failed");
+        }
         return report == null
                 || !proposal.providerRefundId().equals(report.providerRefundId())
-                || !minor.equals(report.amountMinor());
+                || !proposal.effect()
+                        .endsWith(" "
+                                + new Money(
+                                        Objects.requireNonNull(report.amountMinor()),
+                                        Objects.requireNonNull(report.currency())));
     }
 
     /** The newest line of a settlement file that has another amount than the books; null if there is none. */

@@ -61,7 +61,7 @@ final class Timeline {
         for (int i = 0; i < evidence.size(); i++) {
             line.answer(evidence.get(i), i >= evidence.size() - MOST_PAYLOADS);
         }
-        line.events.addAll(others);
+        others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(line.events::add);
         details.resolutions().forEach(line::decision);
         details.approvals()
                 .forEach(decided -> line.add(
@@ -80,23 +80,22 @@ final class Timeline {
         return line.shortened();
     }
 
-    /** What else has left the payment: the later or equal ones of {@code ofPayment}, and money given back in other ways. */
+    /** What else has left the payment: the others of {@code ofPayment}, and money given back in other ways. */
     static List<Event> others(RefundDetails details, List<Refund> ofPayment, List<StoredEntry> outside, Reader reader) {
         Timeline line = new Timeline(details, reader);
-        Refund own = details.refund();
         for (Refund other : ofPayment) {
-            boolean isLater = other.createdAt().isAfter(own.createdAt());
-            if (isLater
-                    || (other.amountMinor() == own.amountMinor()
-                            && !other.operationKey().equals(own.operationKey()))) {
+            if (!other.operationKey().equals(details.refund().operationKey())) {
+                String state = switch (other.state()) {
+                    case "succeeded" -> "refunded";
+                    case "failed", "returned", "cancelled" -> "may have been paid after all";
+                    default -> "still open";
+                };
                 line.add(
                         other.createdAt(),
                         "warn",
-                        isLater
-                                ? "A later refund of this payment was asked for"
-                                : "An earlier refund of this payment has the same amount",
-                        reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey()
-                                + (other.state().equals("succeeded") ? " · refunded" : " · still open"));
+                        "Another refund of this payment was asked for",
+                        reader.money(other.amountMinor(), other.currency()) + " · " + other.operationKey() + " · "
+                                + state);
             }
         }
         outside.forEach(line::outside);

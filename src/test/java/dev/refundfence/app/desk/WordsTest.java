@@ -79,20 +79,6 @@ class WordsTest {
         assertThat(LoginController.ownPage(next)).isEqualTo("/desk");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "s/k/d/4000/true, false",
-        "s/k/d/4000/false, true",
-        "s/k/d/4100/true, true",
-        "s/k/d/3999/true, true",
-        "s/k/d, true"
-    })
-    void an_approval_is_stale_if_the_other_refunds_of_its_payment_have_changed(String form, boolean stale) {
-        var now = new ApprovalController.Seen("s", "k", "d", 4_000, true);
-
-        assertThat(ApprovalController.Seen.read(form).isStale(now)).isEqualTo(stale);
-    }
-
     @Test
     void a_sum_of_reported_amounts_does_not_overflow() {
         assertThat(Words.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY")), READER))

@@ -69,7 +69,9 @@ class DeskIT {
         assertThat(ann.open("/desk").text()).containsPattern("Wait Decision waits for approval desk-paid .* yours");
         assertThat(bob.open("/desk").text()).contains("Approve Decision waits for approval desk-paid");
         assertThat(bob.follow("desk-paid").text())
-                .contains("Book €15.00", "Stripe said €15.01", "does not have this amount");
+                .contains("Book €15.00", "Stripe said €15.01", "does not agree with this decision");
+        assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open it to approve it");
+        assertThat(bob.page.getByLabel("desk-paid").count()).isZero();
 
         assertThat(bob.open(scene.page("refund", "desk-paid"))
                         .press("Approve: book €15.00")
@@ -175,7 +177,7 @@ class DeskIT {
         scene.shop.awaitState("desk-second", "manual_review");
 
         assertThat(decide(bob.open(scene.page("decide", "desk-second")), "Send it again", "and ask for approval"))
-                .contains("Check first", "An earlier refund of this payment has the same amount");
+                .contains("Check first", "€15.00 · desk-first · refunded");
         assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: its payment has other refunds");
         assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
     }

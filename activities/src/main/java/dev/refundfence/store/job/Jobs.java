@@ -24,10 +24,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #markSwept} is the one write here.
  */
 public final class Jobs {
-    /** The states of a refund that has ended without its provider paying the customer. */
-    public static final List<String> ENDED_UNPAID =
-            List.of(RefundState.FAILED.word(), RefundState.CANCELLED.word(), RefundState.RETURNED.word());
-
     private Jobs() {}
 
     public static Condition is(RefundKey key) {

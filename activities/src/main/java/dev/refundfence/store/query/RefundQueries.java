@@ -20,6 +20,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
 import java.util.List;
@@ -186,14 +187,15 @@ public final class RefundQueries {
         return new Listing(ids.stream().map(found::get).toList(), found.size() > page.limit() ? ids.getLast() : null);
     }
 
-    /** The payment's refunds that are paid or may yet be: those of {@code firstMinor}, then the largest, so that small ones hide none. */
+    /** The payment's refunds that are paid or may be: those of {@code firstMinor}, then closed ones, then the largest. */
     public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> sql.select(REFUND)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(scope.value()), REFUND_JOBS.PAYMENT_ID.eq(paymentId))
-                .and(REFUND_JOBS.STATE.notIn(Jobs.ENDED_UNPAID))
+                .and(OtherRefunds.MAY_BE_PAID)
                 .orderBy(
                         DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(firstMinor)),
+                        DSL.field(REFUND_JOBS.CLOSED_AT.isNull()),
                         REFUND_JOBS.AMOUNT_MINOR.desc(),
                         REFUND_JOBS.ID.desc())
                 .limit(limit)

@@ -10,7 +10,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import java.math.BigDecimal;
@@ -136,21 +136,17 @@ public final class WorkList {
                 .fetchSet(REVIEW_RESOLUTIONS.JOB_ID));
     }
 
-    /** The ids of those items whose payment has another refund that is paid or open, or has lost money in another way. */
+    /** The ids of those items whose payment has {@link OtherRefunds}, or has lost money in another way. */
     public Set<Long> withOtherMoney(Collection<Item> items) {
-        var other = REFUND_JOBS.as("other");
+        List<Long> ids = items.stream().map(Item::id).toList();
         return transactions.read(sql -> sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .straightJoin(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
+                .where(REFUND_JOBS.ID.in(ids))
                 .and(PAYMENTS.OUTSIDE_MINOR
                         .gt(0L)
-                        .orExists(DSL.selectOne()
-                                .from(other.forceIndex("ix_refund_jobs_payment"))
-                                .where(other.SCOPE.eq(REFUND_JOBS.SCOPE), other.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                                .and(other.ID.ne(REFUND_JOBS.ID))
-                                .and(other.STATE.notIn(Jobs.ENDED_UNPAID))))
+                        .or(REFUND_JOBS.ID.in(OtherRefunds.of(sql, ids).keySet())))
                 .fetchSet(REFUND_JOBS.ID));
     }
 

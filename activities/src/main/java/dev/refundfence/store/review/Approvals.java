@@ -18,10 +18,10 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,7 @@ public final class Approvals {
      * @param since when it was accepted, by the database's clock
      * @param digest covers what would be sent; a decision must repeat it
      * @param outsideMinor what has left the payment other than by our refunds, which may be this very debt
-     * @param otherRefundsMinor what the payment's other refunds have given back or reserved
-     * @param hasSameAmount whether one of those has this amount
+     * @param otherRefunds of the same payment, which may be this very debt too
      */
     public record Waiting(
             long id,
@@ -68,15 +67,9 @@ public final class Approvals {
             Instant since,
             String digest,
             long outsideMinor,
-            long otherRefundsMinor,
-            boolean hasSameAmount) {
+            OtherRefunds otherRefunds) {
 
-        static Waiting of(
-                RefundJobsRecord row,
-                String providerPaymentId,
-                Long outsideMinor,
-                Long refundsMinor,
-                Boolean hasSameAmount) {
+        static Waiting of(RefundJobsRecord row, String providerPaymentId, Long outsideMinor, OtherRefunds others) {
             return new Waiting(
                     row.getId(),
                     row.getScope(),
@@ -92,8 +85,7 @@ public final class Approvals {
                     row.getCreatedAt(),
                     Holds.digest(row, providerPaymentId),
                     outsideMinor,
-                    refundsMinor - row.getAmountMinor(),
-                    hasSameAmount);
+                    others);
         }
     }
 
@@ -130,26 +122,23 @@ public final class Approvals {
     }
 
     private List<Waiting> held(Condition which, int limit) {
-        var other = REFUND_JOBS.as("other");
-        Field<Boolean> hasSameAmount = DSL.field(DSL.exists(DSL.selectOne()
-                .from(other.forceIndex("ix_refund_jobs_payment"))
-                .where(other.SCOPE.eq(REFUND_JOBS.SCOPE), other.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .and(other.ID.ne(REFUND_JOBS.ID))
-                .and(other.AMOUNT_MINOR.eq(REFUND_JOBS.AMOUNT_MINOR))
-                .and(other.STATE.notIn(Jobs.ENDED_UNPAID))));
-        return transactions.read(sql -> sql.select(
-                        REFUND_JOBS,
-                        PAYMENTS.PROVIDER_PAYMENT_ID,
-                        PAYMENTS.OUTSIDE_MINOR,
-                        PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.RESERVED_MINOR),
-                        hasSameAmount)
-                .from(REFUND_JOBS)
-                .join(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()), which)
-                .orderBy(REFUND_JOBS.ID)
-                .limit(limit)
-                .fetch(Records.mapping(Waiting::of)));
+        return transactions.read(sql -> {
+            var rows = sql.select(REFUND_JOBS, PAYMENTS.PROVIDER_PAYMENT_ID, PAYMENTS.OUTSIDE_MINOR)
+                    .from(REFUND_JOBS)
+                    .join(PAYMENTS)
+                    .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                    .where(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()), which)
+                    .orderBy(REFUND_JOBS.ID)
+                    .limit(limit)
+                    .fetch();
+            Map<Long, OtherRefunds> others =
+                    OtherRefunds.of(sql, rows.map(row -> row.value1().getId()));
+            return rows.map(row -> Waiting.of(
+                    row.value1(),
+                    row.value2(),
+                    row.value3(),
+                    others.getOrDefault(row.value1().getId(), OtherRefunds.NONE)));
+        });
     }
 
     /** The operator who asked for the refund; null if none did, or if what {@code digest} covers is decided already. */

@@ -76,6 +76,14 @@ public final class Reviews {
     public static final Condition HAS_UNAPPROVED_TRANSFER =
             HAS_TRANSFER.and(Holds.HAS_UNAPPROVED_TRANSFER).and(REFUND_JOBS.REVIEW_REASON.isNull());
 
+    /** Selects failed refunds whose success a look-up has since confirmed. */
+    static final Condition HAS_SUCCEEDED_AFTER_FAILED = REFUND_JOBS
+            .STATE
+            .eq(RefundState.FAILED.word())
+            .and(REFUND_JOBS.ID.in(DSL.select(REFUND_ATTEMPTS.JOB_ID)
+                    .from(REFUND_ATTEMPTS)
+                    .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyDecision.Confirmed().word()))));
+
     private static final Field<Long> AGE = DSL.field(
             "TIMESTAMPDIFF(SECOND, {0}, {1})", REFUND_JOBS.ID.getDataType(), REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
 
@@ -148,7 +156,7 @@ public final class Reviews {
     /** All open reviews, with the columns of {@link OpenReview}. */
     public static Table<?> table() {
         return inReview()
-                .unionAll(succeededAfterFailed())
+                .unionAll(listed(DSL.inline(OpenReview.SUCCEEDED_AFTER_FAILED)).where(HAS_SUCCEEDED_AFTER_FAILED))
                 .unionAll(lastEndedAs(OpenReview.PAID_TWICE))
                 .unionAll(lastEndedAs(OpenReview.LATE_EVIDENCE_UNCONFIRMED))
                 .unionAll(listed(DSL.inline(OpenReview.PAID_BOTH_WAYS)).where(IS_PAID_BOTH_WAYS))
@@ -269,16 +277,6 @@ public final class Reviews {
                     Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
             inReview() {
         return listed(REFUND_JOBS.REVIEW_REASON).where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()));
-    }
-
-    private static Select<
-                    Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
-            succeededAfterFailed() {
-        return listed(DSL.inline(OpenReview.SUCCEEDED_AFTER_FAILED))
-                .where(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
-                .and(REFUND_JOBS.ID.in(DSL.select(REFUND_ATTEMPTS.JOB_ID)
-                        .from(REFUND_ATTEMPTS)
-                        .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyDecision.Confirmed().word()))));
     }
 
     private static Select<

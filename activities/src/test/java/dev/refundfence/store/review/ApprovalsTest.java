@@ -69,6 +69,37 @@ public class ApprovalsTest {
     }
 
     @Test
+    void approver_sees_a_failed_refund_of_the_payment_once_it_is_reported_as_paid() {
+        long failed = store.closedAsFailed().jobId();
+        RefundKey replacement = replacementOf(failed);
+        assertThat(approvals.waiting(replacement).otherRefunds()).isEqualTo(OtherRefunds.NONE);
+
+        ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
+        store.evidenceArrived(failed, paid, false);
+        store.conclude(store.claimed(failed), NextAction.RECONCILE, paid);
+
+        assertThat(approvals.waiting(replacement).otherRefunds()).isEqualTo(new OtherRefunds(1_500, failed, true));
+    }
+
+    @Test
+    void approver_sees_a_transfer_for_a_failed_refund_that_is_not_approved_yet() {
+        var failed = store.closedAsFailed();
+        RefundKey replacement = replacementOf(failed.jobId());
+        store.rows.sendsWereBegun(failed.jobId(), "2 HOUR");
+
+        store.resolutions.propose(ResolutionsTest.proposal(failed, Resolution.PAID_ANOTHER_WAY));
+
+        assertThat(approvals.waiting(replacement).otherRefunds().hasSameAmount())
+                .isTrue();
+    }
+
+    private RefundKey replacementOf(long failed) {
+        RefundRequest request = StoreFixture.request(store.rows.job(failed).getPaymentId(), 1_500);
+        intake.accept(request, "ann");
+        return request.key();
+    }
+
+    @Test
     void another_operator_approves_it_once_and_a_replay_does_nothing() {
         assertThat(approvals.approve(key, digest, "ANN")).isEqualTo(Answer.OWN_REQUEST);
         assertThat(approvals.approve(key, "0".repeat(64), "bob")).isEqualTo(Answer.CHANGED);
