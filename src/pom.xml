@@ -46,7 +46,11 @@
     <!-- Renders the desk's pages. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-thymeleaf</artifactId></dependency>
     <!-- Part of that starter. The desk filters the pages' text and fixes their content type. -->
-    <dependency><groupId>org.thymeleaf</groupId><artifactId>thymeleaf</artifactId></dependency>
+    <dependency>
+      <groupId>org.thymeleaf</groupId><artifactId>thymeleaf</artifactId>
+      <!-- The pages use Spring's expression language, so the jar needs no second one. -->
+      <exclusions><exclusion><groupId>ognl</groupId><artifactId>ognl</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.thymeleaf</groupId><artifactId>thymeleaf-spring6</artifactId></dependency>
     <!-- Tells an open page of the desk that it is out of date. Its version is also in DeskConfiguration. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version><scope>runtime</scope></dependency>

@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
@@ -146,6 +147,13 @@ class DeskAskIT {
         assertThat(bob.open(waiting).text())
                 .contains("€40.00 Same as another refund")
                 .doesNotContain("Approve all");
+
+        // Other tests of the shared stack wait until no refund is open.
+        bob.page.getByRole(AriaRole.CHECKBOX).all().forEach(box -> box.press("Space"));
+        assertThat(bob.type("Reason for rejecting", "a trick")
+                        .press("Reject the ticked")
+                        .text())
+                .contains("11 refunds are rejected");
     }
 
     /** Returns the operation key. */
