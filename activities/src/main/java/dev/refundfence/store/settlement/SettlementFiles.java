@@ -45,26 +45,38 @@ public final class SettlementFiles {
 
     /** Records that the file is brought now, and returns it as far as it is stored. */
     public SettlementFile begin(Content content, String operator) {
+        Condition same = is(content.provider(), content.account(), content.sha256());
         return transactions.write(sql -> {
-            PlainSql.execute(
-                    sql,
-                    "INSERT INTO settlement_files (provider, provider_account, sha256, format, name, refund_lines,"
-                            + " period_from, period_until, overruled, brought_by, brought_at, progress_at)"
-                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6))"
-                            + " ON DUPLICATE KEY UPDATE progress_at = UTC_TIMESTAMP(6)",
-                    content.provider(),
-                    content.account(),
-                    content.sha256(),
-                    content.format(),
-                    content.name(),
-                    content.refundLines(),
-                    content.periodFrom(),
-                    content.periodUntil(),
-                    content.overruled(),
-                    operator);
-            return select(sql, is(content.provider(), content.account(), content.sha256()), 1)
-                    .getFirst();
+            // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
+            // column, and the application's user may not change what a file is.
+            int known = sql.update(SETTLEMENT_FILES)
+                    .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                    .where(same)
+                    .execute();
+            if (known == 0) {
+                insert(sql, content, operator);
+            }
+            return select(sql, same, 1).getFirst();
         });
+    }
+
+    /** Does nothing if another request has just inserted the same file. */
+    private static void insert(DSLContext sql, Content content, String operator) {
+        sql.insertInto(SETTLEMENT_FILES)
+                .set(SETTLEMENT_FILES.PROVIDER, content.provider())
+                .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
+                .set(SETTLEMENT_FILES.SHA256, content.sha256())
+                .set(SETTLEMENT_FILES.FORMAT, content.format())
+                .set(SETTLEMENT_FILES.NAME, content.name())
+                .set(SETTLEMENT_FILES.REFUND_LINES, content.refundLines())
+                .set(SETTLEMENT_FILES.PERIOD_FROM, content.periodFrom())
+                .set(SETTLEMENT_FILES.PERIOD_UNTIL, content.periodUntil())
+                .set(SETTLEMENT_FILES.OVERRULED, content.overruled())
+                .set(SETTLEMENT_FILES.BROUGHT_BY, operator)
+                .set(SETTLEMENT_FILES.BROUGHT_AT, DatabaseClock.NOW)
+                .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                .onDuplicateKeyIgnore()
+                .execute();
     }
 
     /** Null if there is no such file. */
