@@ -35,6 +35,7 @@ public record EndpointDoc(
             RequestProblem.REQUEST_INVALID,
             RequestProblem.PARAMETER_INVALID,
             RequestProblem.DATABASE_UNAVAILABLE,
+            RequestProblem.DATABASE_REFUSED,
             RequestProblem.INTERNAL_ERROR);
     private static final List<ProblemCode> OF_EVERY_BODY =
             List.of(RequestProblem.MEDIA_TYPE_UNSUPPORTED, RequestProblem.BODY_INVALID);

@@ -1,5 +1,6 @@
 package dev.refundfence.http;
 
+import dev.refundfence.sql.StatementRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import org.apache.tomcat.util.http.InvalidParameterException;
@@ -54,6 +55,17 @@ public abstract class ProblemResponses {
     ResponseEntity<Problem> unreadable() {
         return respond(
                 RequestProblem.REQUEST_INVALID.with("the path or the query is not as this call takes it"),
+                new HttpHeaders());
+    }
+
+    // A request can span several transactions, so earlier ones may have committed: the caller must keep its key.
+    @ExceptionHandler(StatementRefusedException.class)
+    ResponseEntity<Problem> databaseRefused() {
+        return respond(
+                RequestProblem.DATABASE_REFUSED.with(
+                        "the database refused a statement of this service, and repeating the request will not help until an"
+                                + " administrator has fixed the cause, which is in the service's log; after that, send the"
+                                + " same request again, not a new one"),
                 new HttpHeaders());
     }
 

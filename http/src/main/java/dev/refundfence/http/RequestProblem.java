@@ -18,6 +18,7 @@ public enum RequestProblem implements ProblemCode {
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
     BODY_INVALID(400, "Body invalid"),
     DATABASE_UNAVAILABLE(503, "Database unavailable"),
+    DATABASE_REFUSED(500, "Database refused a statement"),
     INTERNAL_ERROR(500, "Internal error");
 
     private final int status;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -30,6 +31,16 @@ public abstract class TransactionRunner {
 
     private static final int DUPLICATE_KEY = 1062;
 
+    // Classes of SQLSTATE: unsupported feature, wrong number of rows or columns, bad data, constraint, syntax or
+    // privilege.
+    private static final Set<String> PERMANENT_STATES = Set.of("0A", "21", "22", "23", "42");
+
+    // MySQL gives these no class: mixed collations, a column without a value, a wrong value, a violated CHECK.
+    private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
+
+    // In class 42, but they pass: too many connections, queries an hour or prepared statements.
+    private static final Set<Integer> QUOTAS = Set.of(1203, 1226, 1461);
+
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
     // After a failure the pool may have closed the connection. Fetching warnings from it throws a
@@ -50,7 +61,8 @@ public abstract class TransactionRunner {
      * again from the start.
      *
      * @throws CommitUnknownException if the COMMIT was not acknowledged
-     * @throws DatabaseFailedException if nothing was committed; a {@link DuplicateKeyException} if a unique key was violated
+     * @throws DatabaseFailedException if nothing was committed; a {@link DuplicateKeyException} if a unique key was violated, and a
+     *     {@link StatementRefusedException} if a retry cannot help
      */
     public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
         for (int tries = 1; ; tries++) {
@@ -153,9 +165,22 @@ public abstract class TransactionRunner {
     private static DatabaseFailedException failure(Exception e) {
         Exception source = Objects.requireNonNullElse(sqlException(e), e);
         String message = String.valueOf(source.getMessage());
-        return errorCode(e) == DUPLICATE_KEY
-                ? new DuplicateKeyException(message, e)
-                : new DatabaseFailedException("nothing was committed: " + message, e);
+        if (errorCode(e) == DUPLICATE_KEY) {
+            return new DuplicateKeyException(message, e);
+        }
+        // Only a statement's failure can be permanent: a server that refuses a connection may be starting.
+        if (e instanceof DataAccessException && source instanceof SQLException refusal && isPermanent(refusal)) {
+            LOG.error("database_refused: the database refused a statement, and a retry will not help", e);
+            return new StatementRefusedException("refused, and nothing was committed: " + message, e);
+        }
+        return new DatabaseFailedException("nothing was committed: " + message, e);
+    }
+
+    /** An error that is not known to be permanent counts as temporary, because a needless retry is harmless. */
+    private static boolean isPermanent(SQLException e) {
+        String state = Objects.requireNonNullElse(e.getSQLState(), "");
+        return PERMANENT_ERRORS.contains(e.getErrorCode())
+                || (PERMANENT_STATES.stream().anyMatch(state::startsWith) && !QUOTAS.contains(e.getErrorCode()));
     }
 
     private static @Nullable SQLException sqlException(Throwable failure) {

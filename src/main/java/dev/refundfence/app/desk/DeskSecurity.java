@@ -148,7 +148,7 @@ class DeskSecurity {
             return true;
         } catch (DatabaseFailedException | CommitUnknownException failure) {
             LOG.warn("A session could not be checked: {}", failure.getMessage());
-            errors.write(request, response, ErrorPages.NO_DATABASE);
+            errors.write(request, response, ErrorPages.ofDatabase(failure));
             return false;
         }
     }

@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.StatementRefusedException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -56,7 +57,11 @@ class ErrorPages {
             403,
             "Your role does not allow this",
             "Nothing was changed. A reviewer decides refunds and pauses providers; an approver approves and resumes. Ask a colleague or your administrator.");
-    static final Failure NO_DATABASE = new Failure(
+    private static final Failure DATABASE_REFUSED = new Failure(
+            500,
+            "The database refused this",
+            "Trying again will not help. Tell your administrator the time; the log has the cause.");
+    private static final Failure NO_DATABASE = new Failure(
             503,
             "The database did not answer",
             "Try again in a moment. If you sent a form, it may or may not have been saved: check before you send it again.");
@@ -96,7 +101,11 @@ class ErrorPages {
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ModelAndView databaseUnavailable(RuntimeException failure) {
         LOG.warn("A page failed on the database: {}", failure.getMessage());
-        return page(NO_DATABASE);
+        return page(ofDatabase(failure));
+    }
+
+    static Failure ofDatabase(RuntimeException failure) {
+        return failure instanceof StatementRefusedException ? DATABASE_REFUSED : NO_DATABASE;
     }
 
     @ExceptionHandler

@@ -2,6 +2,13 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.sql.TransactionRunner;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Bringing a settlement file: who may, what is refused, and which lines become evidence. */
 @Tag("service")
@@ -49,6 +59,35 @@ class SettlementTest {
         assertThat(bring(line)).isEqualTo(first);
         assertThat(bring(line + "\n")).isNotEqualTo(first);
         assertThat(evidence(key)).isEqualTo(evidence);
+    }
+
+    @Test
+    void missing_privilege_is_answered_as_permanent_and_logged_as_an_error_with_its_cause() throws Exception {
+        Path file = file(HEADER + line("refused-key", 900, "succeeded"));
+        SchemaAccess access = fixture.access;
+        JdbcClient owner = JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+        Logger runner = (Logger) LoggerFactory.getLogger(TransactionRunner.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        runner.addAppender(log);
+        owner.sql("REVOKE INSERT ON settlement_files FROM " + access.user()).update();
+        try {
+            assertThat(reconcile(file))
+                    .contains("database_refused", "will not help", "exit 1")
+                    .doesNotContain("nobody knows", "denied");
+        } finally {
+            runner.detachAppender(log);
+            owner.sql("GRANT INSERT ON settlement_files TO " + access.user()).update();
+        }
+
+        assertThat(log.list)
+                .filteredOn(event -> event.getLevel() == Level.ERROR)
+                .singleElement()
+                .extracting(event -> ThrowableProxyUtil.asString(event.getThrowableProxy()))
+                .asString()
+                .contains("INSERT command denied");
+        assertThat(reconcile(file)).contains("re_refused-key");
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.StatementRefusedException;
 import dev.refundfence.store.StoreFixture;
 import java.util.List;
 import org.flywaydb.core.Flyway;
@@ -62,7 +62,7 @@ class SchemaTest {
             })
     void application_is_refused_what_would_change_the_records(String statement) {
         assertThatThrownBy(() -> store.rows.execute(statement))
-                .isInstanceOf(DatabaseFailedException.class)
+                .isInstanceOf(StatementRefusedException.class)
                 .hasMessageContaining("denied");
     }
 
@@ -103,7 +103,7 @@ class SchemaTest {
     void check_of_a_refund_refuses_what_the_table_of_transitions_does_not_have(String check, String change) {
         long job = store.accepted();
         assertThatThrownBy(() -> store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
-                .isInstanceOf(DatabaseFailedException.class)
+                .isInstanceOf(StatementRefusedException.class)
                 .hasMessageContaining(check);
     }
 
@@ -119,7 +119,7 @@ class SchemaTest {
         String payment = store.payment();
         assertThatThrownBy(
                         () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
-                .isInstanceOf(DatabaseFailedException.class)
+                .isInstanceOf(StatementRefusedException.class)
                 .hasMessageContaining(check);
     }
 

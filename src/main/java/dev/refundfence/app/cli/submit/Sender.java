@@ -6,6 +6,7 @@ import dev.refundfence.app.cli.call.NoResponseException;
 import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.Answer.Status;
+import dev.refundfence.http.RequestProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -138,8 +139,11 @@ final class Sender {
                     + " and not the application's: is REFUNDS_URL its address?");
         }
 
-        /** Returns null unless a retry may succeed. */
+        /** Returns null unless a retry may succeed. Throws {@link RefusedException} if the application says that none can. */
         static @Nullable Retry retry(Reply reply) {
+            if (reply.code().equals(RequestProblem.DATABASE_REFUSED.word())) {
+                throw new RefusedException(reply.code() + ": " + reply.detail());
+            }
             int status = reply.status();
             // A proxy sent the request twice, and the first copy may have been carried out.
             boolean isCopy = status == UNAUTHORIZED && reply.code().equals("replayed_request");

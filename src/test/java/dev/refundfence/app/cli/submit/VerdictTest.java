@@ -53,7 +53,8 @@ class VerdictTest {
         "302, ''",
         "404, {\"code\": \"not_found\"}",
         "400, <html>bad gateway settings</html>",
-        "401, {\"code\": \"signature_invalid\"}"
+        "401, {\"code\": \"signature_invalid\"}",
+        "500, {\"code\": \"database_refused\"}"
     })
     void what_cannot_be_the_answer_to_this_line_ends_the_run(int status, String body) {
         assertThatThrownBy(() -> Verdict.of(reply(status, body, null), ORDER)).isInstanceOf(RefusedException.class);
