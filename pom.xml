@@ -64,6 +64,7 @@
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <archunit.version>1.5.0</archunit.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -165,6 +166,26 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jdk</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[21,)</version>
+                  <message>Maven itself must run on a JDK 21 or newer (the code generator is built for it). Either type ./refunds mvn in place of mvn, which finds one, or set JAVA_HOME to it.</message>
+                </requireJavaVersion>
+                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -172,7 +193,17 @@
       <!-- -Dquick: main code only. The plugins are unbound, because a skipped plugin is still downloaded. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
+      <properties><cyclonedx.skip>true</cyclonedx.skip></properties>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <!-- It would run the tests that an earlier build has compiled. -->
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions><execution><phase>none</phase></execution></executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <artifactId>maven-resources-plugin</artifactId>
@@ -221,24 +252,6 @@
                 <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
             </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jdk</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[21,)</version>
-                      <message>Maven itself must run on a JDK 21 or newer (the code generator is built for it). Either call ./refunds, which finds one, or type: JAVA_HOME=/path/to/a/newer/jdk mvn verify</message>
-                    </requireJavaVersion>
-                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -332,7 +345,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>${jacoco.version}</version>
             <executions>
               <execution>
                 <id>agent</id>

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Refunds made elsewhere, on a payment of 100.00 EUR. */
 @Tag("service")
-public class OutsideRefundsTest {
+class OutsideRefundsTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * commits.
  */
 @Tag("service")
-public class LostAckTest {
+class LostAckTest {
     static StoreFixture store;
     static MysqlLine line;
     static StoreFixture far;

@@ -56,10 +56,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.jooq.impl.DSL;
 
 /** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
@@ -79,10 +79,9 @@ public final class StoreFixture implements AutoCloseable {
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static Supplier<DatabaseServer> usual = DatabaseServer::shared;
 
     // Emptying a schema is several times faster than migrating a new one.
-    private static final Map<DatabaseServer, SchemaAccess> SPARE = new ConcurrentHashMap<>();
+    private static final Queue<SchemaAccess> SPARE = new ConcurrentLinkedQueue<>();
 
     private boolean reusable;
     public final DatabaseServer server;
@@ -115,8 +114,8 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Over empty tables. A test that changes tables or rights takes {@link #on} instead: this schema is used again after {@link #close}. */
     public static StoreFixture shared() {
-        DatabaseServer server = usual.get();
-        SchemaAccess spare = SPARE.remove(server);
+        DatabaseServer server = DatabaseServer.shared();
+        SchemaAccess spare = SPARE.poll();
         StoreFixture store = spare == null
                 ? on(server)
                 : new StoreFixture(server, emptied(spare), Databases.pool(login(spare), "tests", 24));
@@ -131,11 +130,6 @@ public final class StoreFixture implements AutoCloseable {
                     .forEach(table -> owner.deleteFrom(table).execute());
         }
         return access;
-    }
-
-    /** Makes {@link #shared} use that server, so that the same tests run on each kind of server. */
-    static void shareOn(Supplier<DatabaseServer> server) {
-        usual = server;
     }
 
     public static StoreFixture on(DatabaseServer server) {
@@ -370,7 +364,7 @@ public final class StoreFixture implements AutoCloseable {
         pool.close();
         if (reusable) {
             reusable = false;
-            SPARE.put(server, access);
+            SPARE.add(access);
         }
     }
 }

@@ -45,11 +45,6 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return Shared.RUNNING;
     }
 
-    /** The shared ledger on the embedded MariaDB. */
-    public static TestLedger onMariaDb() {
-        return OnMariaDb.RUNNING;
-    }
-
     public static TestLedger start(SchemaAccess schema, String... settings) {
         // Given twice, a setting would become a list.
         List<String> all = new ArrayList<>(List.of(settings));
@@ -160,10 +155,5 @@ public final class TestLedger implements Addressed, AutoCloseable {
 
     private static final class Shared {
         static final TestLedger RUNNING = start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=test");
-    }
-
-    private static final class OnMariaDb {
-        static final TestLedger RUNNING =
-                start(DatabaseServer.sharedEmbedded().freshSchema(), "--spring.profiles.active=test");
     }
 }

@@ -16,6 +16,10 @@ final class DatabaseSearch {
     private DatabaseSearch() {}
 
     static DatabaseServer find(Progress progress, DatabasePlace place) {
+        // Set by the test runner, which repeats the tests on the second engine.
+        if (Boolean.getBoolean("database.embedded")) {
+            return EmbeddedDatabase.start(progress, place);
+        }
         Optional<DatabaseServer> given = given(progress, System.getenv());
         if (given.isPresent()) {
             return given.get();

@@ -44,7 +44,8 @@ public final class DatabaseServer implements AutoCloseable {
 
     /**
      * Uses the first that is available: the address in {@code REFUNDS_DB_URL}, Docker, a {@code mysqld} on the PATH, conda-forge's,
-     * the embedded MariaDB. The choice and each failure are reported to {@code progress}.
+     * the embedded MariaDB. With {@code -Ddatabase.embedded=true} it is always the last. The choice and each failure are reported to
+     * {@code progress}.
      *
      * @throws ServiceMissingException if nothing works, with every place that was tried
      */

@@ -29,6 +29,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class ForkedJvm implements TestExecutionListener {
     private static final int LIMIT_SECONDS = Integer.getInteger("fork.seconds", 1_800);
 
+    // Tells the two runs of one test apart.
+    private static final String ENGINE = Boolean.getBoolean("database.embedded") ? " (mariadb)" : "";
+
     private final PrintStream results;
     private final PrintStream progress;
     private final Map<TestIdentifier, Long> started = new ConcurrentHashMap<>();
@@ -125,7 +128,8 @@ final class ForkedJvm implements TestExecutionListener {
     private static String name(TestIdentifier test) {
         boolean isCase = test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
         return test.getSource().map(ForkedJvm::name).orElse(test.getDisplayName())
-                + (isCase ? " " + test.getDisplayName() : "");
+                + (isCase ? " " + test.getDisplayName() : "")
+                + ENGINE;
     }
 
     private static String name(TestSource source) {

@@ -13,13 +13,16 @@ enum LongRun {
     FILES(2, 38, "-Dsettlement.refunds=5000", "-Dsubmit.lines=100", "-Dsubmit.intake-lines=1000", "-Dintake.rounds=30"),
     CRASHES(3, 90, "-Dcrash.cells=5"),
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
-    MARIADB(4, 6, "-Dscripts.count=100"),
+    /** Also repeats the ordinary tests that use a database. */
+    MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20"),
     MODEL(5, 22, "-Dscripts.count=200", "-Dstories.count=400"),
     INSTANCES(6, 15, "-Dbudget.backlog=100"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 
+    private static final int EVERY_DAY = 0;
+
     /** When CI runs it: 1 is Monday. */
-    final int day;
+    private final int day;
 
     /** At full size, on two cores. */
     final int minutes;
@@ -32,6 +35,10 @@ enum LongRun {
         this.day = day;
         this.minutes = minutes;
         this.dailySizes = List.of(dailySizes);
+    }
+
+    boolean runsOn(int weekday) {
+        return day == EVERY_DAY || day == weekday;
     }
 
     String tag() {

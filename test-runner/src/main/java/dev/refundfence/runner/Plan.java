@@ -31,6 +31,8 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
     private static final List<String> FAST_TO_SLOW =
             List.of("services", "workflows", "ledger-faults", "demo", "ledger", "activities", "src");
 
+    private static final List<String> ON_MARIADB = List.of("mariadb-src", "mariadb-activities", "mariadb-ledger");
+
     private static final List<String> JVM = List.of(
             "-ea",
             "-Xmx1g",
@@ -41,7 +43,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
     /**
      * Reads the arguments.
      *
-     * @param day 1 for Monday to 7, whose long run is added to a run without arguments; empty for none
+     * @param day 1 for Monday to 7, whose long runs are added to a run without arguments; empty for none
      * @throws IllegalArgumentException with what is wrong and what is allowed
      */
     static Plan of(List<String> arguments, String day) {
@@ -83,7 +85,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
             throw new IllegalArgumentException("LONG_RUN_DAY must be 1 (Monday) to 7, not " + day);
         }
         return Stream.of(LongRun.values())
-                .filter(part -> part.day == Integer.parseInt(day))
+                .filter(part -> part.runsOn(Integer.parseInt(day)))
                 .toList();
     }
 
@@ -114,7 +116,7 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
     }
 
     /** The forks of a stage run side by side, the stages one after another: a long run at full size needs the whole machine. */
-    List<List<Fork>> stages(Path home) throws IOException {
+    List<List<Fork>> stages(Path home, SqlCoverage coverage) throws IOException {
         List<List<Fork>> stages = new ArrayList<>();
         for (LongRun part : longRuns) {
             List<String> extra = new ArrayList<>(daily ? part.dailySizes : List.of(NO_LIMIT));
@@ -122,12 +124,26 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
                 // The model search spends minutes in a few loops, so the optimising compiler pays off.
                 extra.add("-XX:TieredStopAtLevel=4");
             }
-            stages.add(forks(home, part.tag() + "-", part.tag() + (daily ? " & !full-size-only" : ""), extra));
+            String wanted = part.tag() + (daily ? " & !full-size-only" : "");
+            stages.add(
+                    part == LongRun.MARIADB
+                            ? onMariaDb(home, wanted, extra, coverage)
+                            : forks(home, part.tag() + "-", wanted, extra));
         }
         if (!tags.isEmpty()) {
             stages.addFirst(forks(home, "", tags, names.isEmpty() ? List.of() : List.of(NO_LIMIT)));
         }
         return stages;
+    }
+
+    /** Without the {@code *IT} classes, which take most of the time and add no statement: {@link SqlCoverage} checks that. */
+    private List<Fork> onMariaDb(Path home, String longTests, List<String> sizes, SqlCoverage coverage)
+            throws IOException {
+        List<String> extra = new ArrayList<>(sizes);
+        extra.addAll(List.of("-Ddatabase.embedded=true", coverage.agent()));
+        return forks(home, "mariadb-", "(" + longTests + ") | (service & " + ORDINARY + ")", extra).stream()
+                .filter(fork -> ON_MARIADB.contains(fork.name()))
+                .toList();
     }
 
     private List<Fork> forks(Path home, String prefix, String wanted, List<String> extra) throws IOException {

@@ -54,12 +54,16 @@ final class TestRun {
         out.println("running " + plan.announcement());
         out.println("what tests print goes to " + Files.createDirectories(logs));
         long started = System.nanoTime();
-        for (List<Fork> stage : plan.stages(home)) {
+        SqlCoverage coverage = new SqlCoverage(home, logs);
+        for (List<Fork> stage : plan.stages(home, coverage)) {
             int before = results.size();
             run(stage);
             if (results.size() == before && plan.names().isEmpty()) {
                 results.add(Result.failure(stage.getFirst().tags(), "no test has these tags"));
             }
+        }
+        if (plan.longRuns().contains(LongRun.MARIADB)) {
+            results.addAll(coverage.missed());
         }
         for (String name : plan.names()) {
             if (results.stream().noneMatch(result -> result.name().matches(Plan.pattern(name)))) {

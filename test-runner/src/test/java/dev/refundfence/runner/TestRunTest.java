@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ class TestRunTest {
         class SomeTest {
             @Test void holds() { System.out.println("database: started in 7.0 s"); }
             @Test void breaks() { Assertions.fail("one\\n\\ttwo"); }
+            @Test @Tag("service") void stores() { dev.refundfence.ledger.Rows.tested(); Assertions.assertFalse(Boolean.getBoolean("database.embedded")); }
             @Test void waits() { Assumptions.abort("no python"); }
             @Test @Tag("long") @Tag("soak") void soaks() { Assertions.assertEquals(60, Integer.getInteger("soak.seconds")); }
             @Test @Tag("long") @Tag("crashes") void hangs() throws Exception { Thread.currentThread().join(); }
@@ -39,18 +42,38 @@ class TestRunTest {
         }
         """;
 
+    private static final String PRODUCT = """
+        package dev.refundfence.ledger;
+        public class Rows { // Stands for a class that imports org.jooq.
+            public static void tested() { Rows.execute(); }
+            public static void forgotten() { Rows.execute(); }
+            static void execute() {}
+        }
+        """;
+
     @TempDir
     private static Path home;
 
     @BeforeAll
     static void build() throws IOException {
-        Files.writeString(home.resolve("pom.xml"), "<module>m</module>");
+        Files.writeString(home.resolve("pom.xml"), "<module>ledger</module>");
         Files.createFile(Files.createDirectories(home.resolve(".mvn")).resolve("short-lived.options"));
-        Files.createDirectories(home.resolve("m/src/test"));
-        Path classes = Files.createDirectories(home.resolve("m/target/test-classes"));
-        Files.writeString(home.resolve("m").resolve(Fork.CLASSPATH), "" + classes);
-        Path source = Files.writeString(home.resolve("Tests.java"), TESTS);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", "" + classes, "" + source))
+        Files.createDirectories(home.resolve("ledger/src/test"));
+        Path classes = Files.createDirectories(home.resolve("ledger/target/test-classes"));
+        Files.writeString(home.resolve("ledger").resolve(Fork.CLASSPATH), "" + classes);
+        Path sources = Files.createDirectories(home.resolve("ledger/src/main/java/dev/refundfence/ledger"));
+        Path product = Files.createDirectories(home.resolve("ledger/target/classes"));
+        compile("-d", "" + product, "" + Files.writeString(sources.resolve("Rows.java"), PRODUCT));
+        compile(
+                "-d",
+                "" + classes,
+                "-cp",
+                product + File.pathSeparator + System.getProperty("java.class.path"),
+                "" + Files.writeString(home.resolve("Tests.java"), TESTS));
+    }
+
+    private static void compile(String... arguments) {
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();
     }
 
@@ -64,7 +87,7 @@ class TestRunTest {
                         "ended early, with status 0",
                         "skipped: SomeTest#waits",
                         "7 s  starting services")
-                .endsWith("2 passed, 3 failed, 1 skipped\nfalse");
+                .endsWith("3 passed, 3 failed, 1 skipped\nfalse");
     }
 
     @Test
@@ -87,9 +110,22 @@ class TestRunTest {
     }
 
     @Test
-    void week_has_every_long_run_once() {
-        assertThat(IntStream.rangeClosed(1, 7).boxed().flatMap(day -> Plan.of(List.of(), "" + day).longRuns().stream()))
-                .containsExactlyInAnyOrder(LongRun.values());
+    void week_has_every_long_run_and_each_day_has_the_second_engine() {
+        List<List<LongRun>> week = IntStream.rangeClosed(1, 7)
+                .mapToObj(day -> Plan.of(List.of(), "" + day).longRuns())
+                .toList();
+
+        assertThat(week).allSatisfy(day -> assertThat(day).contains(LongRun.MARIADB));
+        assertThat(week.stream().flatMap(List::stream))
+                .containsOnlyOnceElementsOf(EnumSet.complementOf(EnumSet.of(LongRun.MARIADB)));
+    }
+
+    @Test
+    void test_that_uses_a_service_is_repeated_on_mariadb_and_a_statement_that_none_executes_fails_the_run()
+            throws Exception {
+        assertThat(run("--daily", "mariadb"))
+                .contains("failed: SomeTest#stores (mariadb)", "failed: Rows.java:4: this statement was not executed")
+                .endsWith("0 passed, 2 failed, 0 skipped\nfalse");
     }
 
     @Test

@@ -137,13 +137,13 @@ public final class DatabaseChecks {
                         .set(DATABASE_IDENTITY.ID, ONLY_ROW)
                         .set(DATABASE_IDENTITY.SERVER_UUID, server)
                         .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
-                        .execute();
+                        .execute(); // MySQL only.
                 return server;
             });
         } catch (DuplicateKeyException recordedBefore) {
             return transactions.read(sql -> sql.select(DATABASE_IDENTITY.SERVER_UUID)
                     .from(DATABASE_IDENTITY)
-                    .fetchSingle(DATABASE_IDENTITY.SERVER_UUID));
+                    .fetchSingle(DATABASE_IDENTITY.SERVER_UUID)); // MySQL only.
         }
     }
 

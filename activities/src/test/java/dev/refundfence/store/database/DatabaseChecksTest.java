@@ -11,6 +11,7 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseChecks.SessionRules;
+import dev.refundfence.store.operations.ServerIdentity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,19 @@ class DatabaseChecksTest {
     @AfterAll
     static void close() {
         store.close();
+    }
+
+    @Test
+    void two_databases_on_one_server_have_different_names() {
+        try (StoreFixture one = StoreFixture.on(DatabaseServer.shared());
+                StoreFixture other = StoreFixture.on(DatabaseServer.shared())) {
+            var name = new ServerIdentity(one.transactions).databaseName();
+            var otherName = new ServerIdentity(other.transactions).databaseName();
+
+            assertThat(name.server()).isNotEmpty().isEqualTo(otherName.server());
+            assertThat(name.id()).isNotEqualTo(otherName.id());
+            assertThat(one.access.url()).contains(name.schema());
+        }
     }
 
     @Test

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
-public class TransactionTest {
+class TransactionTest {
     static StoreFixture store;
 
     @BeforeAll

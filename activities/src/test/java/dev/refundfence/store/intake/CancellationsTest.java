@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class CancellationsTest {
+class CancellationsTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class DailyLimitsTest {
+class DailyLimitsTest {
 
     private final StoreFixture store = StoreFixture.shared();
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class RefundIntakeTest {
+class RefundIntakeTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a call result is stored. */
 @Tag("service")
-public class CallResultTest {
+class CallResultTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class ClaimsTest {
+class ClaimsTest {
     static StoreFixture store;
 
     @BeforeAll
@@ -41,6 +41,17 @@ public class ClaimsTest {
     @AfterAll
     static void close() {
         store.close();
+    }
+
+    @Test
+    void claims_that_this_process_holds_are_counted_until_they_end() {
+        int before = store.claims.held();
+        Fence fence = store.held();
+        assertThat(store.claims.held()).isEqualTo(before + 1);
+
+        store.writes.write(fence);
+
+        assertThat(store.claims.held()).isEqualTo(before);
     }
 
     @Test

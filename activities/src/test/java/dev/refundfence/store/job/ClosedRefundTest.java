@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The claim of a closed refund that evidence contradicts. */
 @Tag("service")
-public class ClosedRefundTest {
+class ClosedRefundTest {
     static StoreFixture store;
 
     @BeforeAll

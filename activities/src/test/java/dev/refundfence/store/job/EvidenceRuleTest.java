@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What evidence does to a refund in the transaction that stores it, and what each write leaves unread. */
 @Tag("service")
-public class EvidenceRuleTest {
+class EvidenceRuleTest {
     static StoreFixture store;
 
     @BeforeAll

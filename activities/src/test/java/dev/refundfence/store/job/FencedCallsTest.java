@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("service")
-public class FencedCallsTest {
+class FencedCallsTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
-public class FencedWritesTest {
+class FencedWritesTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * successor commits, and the server runs the ghost.
  */
 @Tag("service")
-public class GhostTest {
+class GhostTest {
     static final boolean AUTOCOMMIT = true;
     static final boolean TRANSACTION = false;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class HoldsTest {
+class HoldsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** One rate limit for both lanes and all instances. Each {@link RateLimitedClaims} stands for an instance. */
 @Tag("service")
-public class RateLimitedClaimsTest {
+class RateLimitedClaimsTest {
     /** A rate so low that the first call uses it up for the whole test. */
     private static final double ONE_CALL = 0.001;
 

@@ -12,7 +12,6 @@ import dev.refundfence.model.Script;
 import dev.refundfence.model.Snapshot;
 import dev.refundfence.model.WriteDecision;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.job.ScriptRun.Difference;
@@ -43,51 +42,35 @@ class ScriptTest {
     private static final Long ONE = Long.getLong("scripts.seed");
     private static final long FROM = Long.getLong("scripts.from", System.currentTimeMillis());
 
-    private static StoreFixture mysql;
+    private static StoreFixture store;
 
     @BeforeAll
     static void open() {
-        mysql = StoreFixture.shared();
+        store = StoreFixture.shared();
     }
 
     @AfterAll
     static void close() {
-        mysql.close();
+        store.close();
     }
 
     @Test
-    void mysql_answers_as_the_model_does() {
-        play(mysql, 60, Script::of);
+    void database_answers_as_the_model_does() {
+        play(store, 60, Script::of);
     }
 
     @Test
     void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
-        play(mysql, 30, Script::concurrent);
-    }
-
-    @Test
-    void mariadb_answers_as_the_model_does() {
-        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
-            play(mariadb, 20, Script::of);
-        }
+        play(store, 30, Script::concurrent);
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void mysql_answers_as_the_model_does_in_thousands_of_stories() {
-        play(mysql, 2_200, Script::of);
-        play(mysql, 400, Script::concurrent);
-    }
-
-    @Test
-    @Tag("long")
     @Tag("mariadb")
-    void mariadb_answers_as_the_model_does_in_thousands_of_stories() {
-        try (StoreFixture mariadb = StoreFixture.on(DatabaseServer.sharedEmbedded())) {
-            play(mariadb, 1_500, Script::of);
-            play(mariadb, 400, Script::concurrent);
-        }
+    void database_answers_as_the_model_does_in_thousands_of_stories() {
+        play(store, 2_200, Script::of);
+        play(store, 400, Script::concurrent);
     }
 
     // Random stories seldom get as far as the next two.
@@ -125,11 +108,11 @@ class ScriptTest {
     }
 
     private static Snapshot after(List<Operation> operations) {
-        ScriptedRefund refund = new ScriptedRefund(mysql);
+        ScriptedRefund refund = new ScriptedRefund(store);
         var session =
-                new ScriptedOperation(new ScriptSession(mysql.transactions, StoreFixture.CONTRACT), refund, mysql);
+                new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
         operations.forEach(session::carryOut);
-        return refund.standing(mysql.transactions);
+        return refund.standing(store.transactions);
     }
 
     private static void play(StoreFixture store, int usually, LongFunction<Script> told) {

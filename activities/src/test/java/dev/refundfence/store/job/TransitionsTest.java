@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Takes every row of the transition table on a real server. The switch has no default, so a new row needs a case here.
  */
 @Tag("service")
-public class TransitionsTest {
+class TransitionsTest {
     static StoreFixture store;
 
     @BeforeAll

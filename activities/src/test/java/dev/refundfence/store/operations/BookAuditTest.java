@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
-public class BookAuditTest {
+class BookAuditTest {
     static StoreFixture store;
 
     @BeforeAll

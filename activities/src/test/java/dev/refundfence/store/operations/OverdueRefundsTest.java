@@ -14,6 +14,7 @@ import dev.refundfence.store.job.LockedRefund;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class OverdueRefundsTest {
+class OverdueRefundsTest {
     static StoreFixture store;
 
     @BeforeAll
@@ -66,6 +67,20 @@ public class OverdueRefundsTest {
 
     private static RefundKey key(long jobId) {
         return store.rows.key(jobId);
+    }
+
+    @Test
+    void reviews_are_listed_page_by_page_and_then_from_the_start() {
+        try (StoreFixture own = StoreFixture.shared()) {
+            var first = own.rows.key(own.inReview().jobId());
+            var second = own.rows.key(own.inReview().jobId());
+            own.accepted();
+            OverdueRefunds reviews = new OverdueRefunds(own.transactions, StoreFixture::account);
+
+            assertThat(Stream.generate(() -> reviews.inReview(1)).limit(4).flatMap(List::stream))
+                    .extracting(RefundRequest::key)
+                    .containsExactly(first, second, first);
+        }
     }
 
     @Test

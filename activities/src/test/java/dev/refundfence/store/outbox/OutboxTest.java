@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which event may be delivered when, and which sender gets it. */
 @Tag("service")
-public class OutboxTest {
+class OutboxTest {
     private static final Duration HOLD = Duration.ofSeconds(30);
 
     static StoreFixture store;

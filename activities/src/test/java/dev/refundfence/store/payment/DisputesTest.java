@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
 @Tag("service")
-public class DisputesTest {
+class DisputesTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
-public class AuditLogTest {
+class AuditLogTest {
     private static final Filter ALL = new Filter(null, null, null, null, null);
 
     private static StoreFixture store;

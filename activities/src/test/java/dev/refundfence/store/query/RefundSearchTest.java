@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches more refunds than one window holds, and compares with what a plain statement selects. */
 @Tag("service")
-public class RefundSearchTest {
+class RefundSearchTest {
     private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
     private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
     private static final String TABLES = " FROM refund_jobs j LEFT JOIN payment_refunds b ON b.job_id = j.id WHERE ";

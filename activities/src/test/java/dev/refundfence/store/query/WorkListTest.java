@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the desk lists as waiting for a person. */
 @Tag("service")
-public class WorkListTest {
+class WorkListTest {
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -54,6 +54,10 @@ public class WorkListTest {
         assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
         assertThat(work.markHandled(ids, "bob", "me too")).isZero();
         assertThat(work.totals()).isEmpty();
+        assertThat(new RefundQueries(store.transactions)
+                        .background(store.rows.key(returned))
+                        .handledBy())
+                .isEqualTo("ann");
     }
 
     @Test
@@ -68,6 +72,20 @@ public class WorkListTest {
         store.evidenceArrived(failed.jobId(), new ProviderOutcome.Succeeded("pr-late"), false);
 
         assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_both_ways");
+    }
+
+    @Test
+    void item_says_who_proposed_it_and_whether_other_money_left_its_payment() {
+        ExpectedVersion proposed = store.inReview();
+        store.resolutions.propose(proposal(proposed, Resolution.LOOK_UP_AGAIN));
+        long withSibling = store.inReview().jobId();
+        store.accepted(store.rows.job(withSibling).getPaymentId());
+        List<Item> items = work.page(null, WorkList.Order.CAUSE, 0, 10);
+
+        assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(WorkList.PROPOSED);
+        assertThat(work.begunBy("ann", items)).containsExactly(proposed.jobId());
+        assertThat(work.begunBy("bob", items)).isEmpty();
+        assertThat(work.withOtherMoney(items)).containsExactly(withSibling);
     }
 
     private static Proposal proposal(ExpectedVersion seen, Resolution resolution) {

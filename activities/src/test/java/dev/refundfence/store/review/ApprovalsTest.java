@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
-public class ApprovalsTest {
+class ApprovalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 

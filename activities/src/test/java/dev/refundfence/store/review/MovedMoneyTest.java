@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The amount that an operator confirms is booked as it is, whatever was ordered and whatever is left of the payment.
  */
 @Tag("service")
-public class MovedMoneyTest {
+class MovedMoneyTest {
     static StoreFixture store;
 
     @BeforeAll

@@ -10,21 +10,17 @@ import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.ledger.http.Caller.Reply;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The textbook cases of idempotent money movement, over HTTP: a wallet that opens with 1000, and debits of 100. Subclasses choose the
- * database.
+ * The textbook cases of idempotent money movement, over HTTP: a wallet that opens with 1000, and debits of 100.
  */
-abstract class ArticleNumbers {
+@Tag("service")
+class ArticleNumbersTest {
 
-    private final TestLedger ledger;
-    private final Caller caller;
-
-    ArticleNumbers(TestLedger ledger) {
-        this.ledger = ledger;
-        this.caller = Caller.withWallet(ledger, 1000);
-    }
+    private final TestLedger ledger = TestLedger.shared();
+    private final Caller caller = Caller.withWallet(ledger, 1000);
 
     private long balance() {
         return caller.get("/ledger/v1/wallets/w").number("balance_minor");

@@ -10,16 +10,14 @@ import dev.refundfence.ledger.book.Wallets.Opening;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code docs/ledger.md}, one by one. Subclasses choose the database. */
-abstract class BookRules {
+/** The rules of {@code docs/ledger.md}, one by one. */
+@Tag("service")
+class BookRulesTest {
 
-    private final TestLedger ledger;
-
-    BookRules(TestLedger ledger) {
-        this.ledger = ledger;
-    }
+    private final TestLedger ledger = TestLedger.shared();
 
     private Shop shop(long balance) {
         return Shop.with(ledger, balance);

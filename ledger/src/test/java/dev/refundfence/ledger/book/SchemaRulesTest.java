@@ -6,17 +6,15 @@ import dev.refundfence.ledger.TestLedger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The CHECK constraints enforce the state tables even against manual SQL. Subclasses choose the database. */
-abstract class SchemaRules {
+/** The CHECK constraints enforce the state tables even against manual SQL. */
+@Tag("service")
+class SchemaRulesTest {
 
-    private final TestLedger ledger;
-
-    SchemaRules(TestLedger ledger) {
-        this.ledger = ledger;
-    }
+    private final TestLedger ledger = TestLedger.shared();
 
     /** One of each: "open", "settled" by "settle", "refunded" by "booked" and "pending", "poor", and "gone" that "early" cancelled. */
     private Shop shopWithSampleEntries() {

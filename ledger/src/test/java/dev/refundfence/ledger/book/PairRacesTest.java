@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * both continue. The outcome must equal that of running them in sequence on an identical shop. The amounts are chosen so that the order
  * usually matters.
  */
-abstract class PairRaces {
+@Tag("service")
+class PairRacesTest {
 
     /** The raced operations. All use one wallet, and all except DEBIT use the debit "pay-1" of 600. */
     enum Operation {
@@ -63,12 +65,8 @@ abstract class PairRaces {
                 .flatMap(first -> Stream.of(Operation.values()).map(second -> Arguments.of(first, second)));
     }
 
-    private final TestLedger ledger;
+    private final TestLedger ledger = TestLedger.shared();
     private Sessions sessions;
-
-    PairRaces(TestLedger ledger) {
-        this.ledger = ledger;
-    }
 
     @BeforeEach
     void open() throws SQLException {

@@ -20,23 +20,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Races of two or three sessions, stepped by locks that the test holds. */
-abstract class BookRaces {
+@Tag("service")
+class BookRacesTest {
 
     // Fragments of the statements in the server's process list that show where a session waits.
     private static final String INSERTING = "insert into `wallet_tx`";
     private static final String LOCKING_WALLET = "from `wallets`";
     private static final String LOCKING_DEBIT = "from `wallet_tx`";
 
-    private final TestLedger ledger;
+    private final TestLedger ledger = TestLedger.shared();
     private Sessions sessions;
     private Shop shop;
-
-    BookRaces(TestLedger ledger) {
-        this.ledger = ledger;
-    }
 
     @BeforeEach
     void open() throws SQLException {

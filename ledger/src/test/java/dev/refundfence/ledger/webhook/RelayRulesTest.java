@@ -22,22 +22,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Webhook delivery on a real database and over real HTTP. */
-abstract class RelayRules {
+@Tag("service")
+class RelayRulesTest {
 
-    private final TestLedger ledger;
+    private final TestLedger ledger = TestLedger.shared();
     private final WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
     private Caller caller;
     private EventRows rows;
     private Receiver receiver;
-
-    RelayRules(TestLedger ledger) {
-        this.ledger = ledger;
-    }
 
     @BeforeEach
     void open() throws IOException {

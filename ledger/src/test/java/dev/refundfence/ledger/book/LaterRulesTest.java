@@ -12,18 +12,16 @@ import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Settlements, pending refunds and returned refunds. Subclasses choose the database. */
-abstract class LaterRules {
+/** Settlements, pending refunds and returned refunds. */
+@Tag("service")
+class LaterRulesTest {
 
-    private final TestLedger ledger;
-
-    LaterRules(TestLedger ledger) {
-        this.ledger = ledger;
-    }
+    private final TestLedger ledger = TestLedger.shared();
 
     /** Holds 500 after a debit of 500, "pay-1". */
     private Shop shop() {

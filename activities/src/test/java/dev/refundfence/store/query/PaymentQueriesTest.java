@@ -1,0 +1,31 @@
+package dev.refundfence.store.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.store.StoreFixture;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class PaymentQueriesTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @Test
+    void details_sum_what_left_a_payment_and_are_found_only_under_its_caller() {
+        String payment = store.payment();
+        store.payments.loseDispute(StoreFixture.SHOP, payment, "cb-1", 700L);
+        store.payments.loseDispute(StoreFixture.SHOP, payment, "cb-2", 50L);
+        PaymentQueries queries = new PaymentQueries(store.transactions);
+
+        PaymentQueries.Details details = queries.details("shop", payment);
+
+        assertThat(details.outsideMinor()).isEqualTo(Map.of("dispute", 750L));
+        assertThat(details.disputes())
+                .extracting(report -> report.amount().minor())
+                .containsExactly(50L, 700L);
+        assertThat(queries.details("another", payment)).isNull();
+    }
+}
