@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  test [--fast|--all]  runs the tests in ten minutes; --fast: only those without services; --all: long ones too",
             "  build                builds what changed",
+            "  mvn ARGUMENT...      runs Maven on the JDK that the launcher found",
             "",
             "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there.",
             "Completion for your shell: source <(./refunds generate-completion)"
@@ -68,6 +70,8 @@ public final class Main implements Runnable {
         Locale.setDefault(Locale.ROOT);
         if (!List.of(arguments).contains("serve")) {
             System.setProperty("logback.configurationFile", "dev/refundfence/app/cli/quiet-logback.xml");
+            // SLF4J prints a warning if one thread logs while another is still setting it up.
+            LoggerFactory.getILoggerFactory();
         }
         int status = commandLine.get().execute(arguments);
         if (status != Serve.RUNNING) {

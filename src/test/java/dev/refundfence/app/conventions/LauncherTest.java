@@ -92,9 +92,7 @@ class LauncherTest {
     void serve_migrates_first_and_runs_without_the_migration_password(@TempDir Path home) throws Exception {
         project(home, "exit 0");
         for (String tool : List.of("java", "javac")) {
-            Path file = Files.writeString(
-                    home.resolve("bin/" + tool), "#!/bin/sh\necho \"$* [$REFUNDS_DB_MIGRATION_PASSWORD]\"");
-            assertThat(file.toFile().setExecutable(true)).isTrue();
+            script(home.resolve("bin/" + tool), "echo \"$* [$REFUNDS_DB_MIGRATION_PASSWORD]\"");
         }
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
 
@@ -111,11 +109,43 @@ class LauncherTest {
                 .containsSubsequence("migrate [secret]", "serve []");
     }
 
+    @Test
+    void wrapper_is_preferred_to_an_installed_maven(@TempDir Path home) throws Exception {
+        project(home, "echo the installed one ran");
+        script(home.resolve("mvnw"), "echo the wrapper ran");
+
+        assertThat(in(home, "mvn")).endsWith("the wrapper ran\nexit 0");
+    }
+
+    @Test
+    void installed_maven_is_used_where_the_wrapper_cannot_download_and_the_download_is_tried_once(@TempDir Path home)
+            throws Exception {
+        project(home, "echo the installed one ran");
+        script(home.resolve("mvnw"), "echo tried >>tries; exit 1");
+
+        assertThat(List.of(in(home, "mvn"), in(home, "mvn")))
+                .allSatisfy(said -> assertThat(said)
+                        .contains("could not download Maven")
+                        .endsWith("the installed one ran\nexit 0"));
+        assertThat(home.resolve("tries")).hasContent("tried");
+    }
+
+    @Test
+    void variable_that_is_set_but_empty_counts_as_unset(@TempDir Path home) throws Exception {
+        project(home, "echo ${CHROMIUM-unset} ${REFUNDS_DB_URL-unset} ${KEPT-unset}");
+
+        assertThat(in(home, "mvn", Map.of("CHROMIUM", "", "REFUNDS_DB_URL", "", "KEPT", "kept", "PEM", "a\nKEPT=\nb")))
+                .endsWith("unset unset kept\nexit 0");
+    }
+
+    private static void script(Path file, String text) throws IOException {
+        assertThat(Files.writeString(file, "#!/bin/sh\n" + text).toFile().setExecutable(true))
+                .isTrue();
+    }
+
     /** The launcher, a script in Maven's place, and one source file, which is returned. */
     private static Path project(Path home, String script) throws IOException {
-        Path maven =
-                Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("mvn"), "#!/bin/sh\n" + script);
-        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        script(Files.createDirectories(home.resolve("bin")).resolve("mvn"), script);
         Files.copy(LAUNCHER, home.resolve("refunds"));
         return Files.createFile(
                 Files.createDirectories(home.resolve("src/main")).resolve("A.java"));

@@ -73,6 +73,7 @@ final class DeskBrowser implements AutoCloseable {
     /** Skips the test if there is no browser, unless {@code BROWSER_REQUIRED} is set. */
     static Path assumeInstalled() {
         Optional<Path> found = Optional.ofNullable(System.getenv("CHROMIUM"))
+                .filter(program -> !program.isEmpty())
                 .map(Path::of)
                 .or(() -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .flatMap(name -> Executables.find(name).stream())
