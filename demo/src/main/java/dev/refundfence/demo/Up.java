@@ -6,6 +6,7 @@ import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.services.DetachedStack;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackClient;
 import dev.refundfence.services.StackOperators;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
@@ -44,7 +45,7 @@ final class Up implements Callable<Integer> {
         if (running.isPresent()) {
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
             print(running.get().addresses(), System.out);
-            sayOperators(progress);
+            sayLogins(progress);
             if (allInterfaces) {
                 throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
             }
@@ -62,7 +63,7 @@ final class Up implements Callable<Integer> {
                         "--all-interfaces=" + allInterfaces)
                 .start(progress);
         print(state.addresses(), System.out);
-        sayOperators(progress);
+        sayLogins(progress);
         progress.say("./refunds down stops it");
         return ExitStatus.DONE;
     }
@@ -79,7 +80,9 @@ final class Up implements Callable<Integer> {
         }
     }
 
-    private static void sayOperators(Progress progress) {
+    private static void sayLogins(Progress progress) {
+        progress.say("an order service signs with the name and the secret below it in "
+                + StackClient.file(LocalStack.folder()));
         StackOperators.running(LocalStack.folder())
                 .ifPresent(operators -> progress.say("log in at the desk with a name and the password below it in "
                         + StackOperators.file(LocalStack.folder()) + "\n./refunds review list finds this stack as '"

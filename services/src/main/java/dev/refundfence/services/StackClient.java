@@ -20,8 +20,13 @@ public record StackClient(String scope, String secret) {
         return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS));
     }
 
+    /** The file with the scope and, on the next line, the secret. */
+    public static Path file(Path folder) {
+        return folder.resolve("client.access");
+    }
+
     void save(Path folder) {
-        LoginFiles.write(folder.resolve("client.access"), List.of(scope, secret));
+        LoginFiles.write(file(folder), List.of(scope, secret));
     }
 
     /** Without the secret. */

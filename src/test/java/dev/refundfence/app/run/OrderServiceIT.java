@@ -7,6 +7,7 @@ import com.example.shop.AskForAll;
 import com.example.shop.Refunds;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.RefundClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("shared-stack")
 class OrderServiceIT {
 
-    private static final String SCOPE = "web-shop";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
@@ -45,7 +45,7 @@ class OrderServiceIT {
     @BeforeAll
     static void start() throws Exception {
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, stack.client().scope());
         own = stack.database().createSchema("web_shop");
         try (Connection database = database();
                 Statement statement = database.createStatement()) {
@@ -60,19 +60,19 @@ class OrderServiceIT {
 
     @Test
     void a_refund_that_was_decided_right_before_a_crash_is_asked_for_by_the_next_start() throws Exception {
-        shop.capture("pay-decided", 1500, "TWD");
-        decide("decided", "pay-decided", 600);
+        shop.capture("sale-decided", 1500, "TWD");
+        decide("decided", "sale-decided", 600);
 
         askForAll();
 
         assertThat(outcome("decided")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtLedger("pay-decided")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("sale-decided")).containsExactly(600L);
     }
 
     @Test
     void a_refund_whose_answer_could_not_be_noted_is_asked_for_again_and_moves_money_once() throws Exception {
-        shop.capture("pay-unnoted", 1500, "TWD");
-        decide("unnoted", "pay-unnoted", 600);
+        shop.capture("sale-unnoted", 1500, "TWD");
+        decide("unnoted", "sale-unnoted", 600);
         try (Connection other = database();
                 Statement lock = other.createStatement()) {
             other.setAutoCommit(false);
@@ -85,7 +85,7 @@ class OrderServiceIT {
         askForAll();
 
         assertThat(outcome("unnoted")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtLedger("pay-unnoted")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("sale-unnoted")).containsExactly(600L);
     }
 
     @Test
@@ -94,8 +94,8 @@ class OrderServiceIT {
     void a_service_that_is_killed_half_way_and_started_again_pays_everybody_once() throws Exception {
         List<String> returns = IntStream.range(0, 12).mapToObj(n -> "many-" + n).toList();
         for (String each : returns) {
-            shop.capture("pay-" + each, 1500, "TWD");
-            decide(each, "pay-" + each, 600);
+            shop.capture("sale-" + each, 1500, "TWD");
+            decide(each, "sale-" + each, 600);
         }
 
         Process first = start(folder.resolve("first.log"));
@@ -108,31 +108,46 @@ class OrderServiceIT {
 
         for (String each : returns) {
             assertThat(outcome(each)).isEqualTo("accepted, succeeded");
-            assertThat(shop.movedAtLedger("pay-" + each)).containsExactly(600L);
+            assertThat(shop.movedAtLedger("sale-" + each)).containsExactly(600L);
         }
     }
 
     @Test
     void more_than_is_left_is_noted_as_refused() throws Exception {
-        shop.capture("pay-too-much", 1500, "TWD");
-        decide("over", "pay-too-much", 1501);
+        shop.capture("sale-too-much", 1500, "TWD");
+        decide("over", "sale-too-much", 1501);
 
         askForAll();
 
         assertThat(outcome("over")).isEqualTo("exceeds_refundable, failed");
-        assertThat(shop.movedAtLedger("pay-too-much")).isEmpty();
+        assertThat(shop.movedAtLedger("sale-too-much")).isEmpty();
     }
 
     @Test
     void a_refund_of_a_payment_that_is_registered_late_is_asked_for_until_then() throws Exception {
-        decide("early", "pay-early", 600);
+        decide("early", "sale-early", 600);
         askForAll();
-        shop.capture("pay-early", 1500, "TWD");
+        shop.capture("sale-early", 1500, "TWD");
 
         askForAll();
 
         assertThat(outcome("early")).isEqualTo("accepted, succeeded");
-        assertThat(shop.movedAtLedger("pay-early")).containsExactly(600L);
+        assertThat(shop.movedAtLedger("sale-early")).containsExactly(600L);
+    }
+
+    @Test
+    void a_wrong_secret_ends_the_pass_with_its_cause_and_loses_no_refund() throws Exception {
+        shop.capture("sale-unsigned", 1500, "TWD");
+        decide("unsigned", "sale-unsigned", 600);
+        try (Connection database = database()) {
+            RefundClient mistaken = new RefundClient(shop.temporal, SharedStack.SECRET + "nobody");
+            assertThatThrownBy(() -> Refunds.askForAll(database, mistaken))
+                    .hasMessageContainingAll("return-unsigned", "signature");
+        }
+
+        askForAll();
+
+        assertThat(outcome("unsigned")).isEqualTo("accepted, succeeded");
     }
 
     private static void decide(String returnId, String paymentId, long amountMinor) throws SQLException {
@@ -167,7 +182,7 @@ class OrderServiceIT {
                         "SHOP_DB_PASSWORD",
                         own.migrationPassword(),
                         "REFUNDS_SECRET",
-                        SharedStack.SECRET + SCOPE,
+                        stack.client().secret(),
                         "TEMPORAL_ADDRESS",
                         stack.temporal().address()));
         return pass.redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -176,7 +191,8 @@ class OrderServiceIT {
     /** The response that the shop recorded, and the refund's final state. */
     private static String outcome(String returnId) throws SQLException, TimeoutException {
         String key = "return-" + returnId;
-        String state = shop.refunds().await(SCOPE, key, PATIENCE).state();
+        String state =
+                shop.refunds().await(stack.client().scope(), key, PATIENCE).state();
         try (Connection database = database();
                 Statement question = database.createStatement();
                 var rows = question.executeQuery(

@@ -1,5 +1,9 @@
 package com.example.shop;
 
+import static dev.refundfence.refund.RefusalCode.SIGNATURE_INVALID;
+import static dev.refundfence.refund.RefusalCode.SIGNATURE_MISSING;
+import static java.lang.System.Logger.Level.WARNING;
+
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundClient;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -21,15 +25,21 @@ public final class Refunds {
     public static void askForAll(Connection shop, RefundClient refunds) throws SQLException {
         for (RefundOrder order : Decisions.withoutAnswer(shop)) {
             Acceptance answer = refunds.request(order);
-            if (!isTooEarly(answer)) {
+            if (answer instanceof Acceptance.Refused refused && refused.code().isTemporary()) {
+                leaveOpen(order, refused);
+            } else {
                 Decisions.note(shop, order.operationKey(), words(answer));
             }
         }
     }
 
     /** The payment is not registered yet, today's limit is reached, ...: the next pass asks again, with the same key. */
-    private static boolean isTooEarly(Acceptance answer) {
-        return answer instanceof Acceptance.Refused refused && refused.code().isTemporary();
+    private static void leaveOpen(RefundOrder order, Acceptance.Refused refused) {
+        String why = order.operationKey() + " is not accepted yet: " + refused.message();
+        if (refused.code() == SIGNATURE_INVALID || refused.code() == SIGNATURE_MISSING) {
+            throw new IllegalStateException(why); // our name or secret is wrong, so every other order would fail too
+        }
+        System.getLogger("refunds").log(WARNING, why);
     }
 
     private static String words(Acceptance answer) {
@@ -42,6 +52,6 @@ public final class Refunds {
     }
 
     static RefundOrder order(String operationKey, String paymentId, long amountMinor) {
-        return RefundOrder.of("web-shop", operationKey, paymentId, amountMinor, "TWD");
+        return RefundOrder.of("shop", operationKey, paymentId, amountMinor, "TWD");
     }
 }
