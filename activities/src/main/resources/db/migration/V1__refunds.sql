@@ -1,52 +1,58 @@
--- The refund side's tables. MySQL 8.4 and 9.x, and MariaDB 11.4.
+-- All tables of the refund processor, for MySQL 8.4 or newer and MariaDB 11.4 or newer. Start with refund_jobs.
+-- Until the first release this file is changed in place; there is no second migration.
 --
--- Keys and names that callers choose are compared byte for byte (utf8mb4_bin): A and a are two keys.
--- All times are UTC, written by the database's own clock.
--- There are no foreign keys from jobs, business rows and observations to payments and jobs: their shared locks deadlock
--- concurrent refunds of one payment (docs/fencing.md). A verification command checks what they would.
+-- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
+-- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
+-- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/fencing.md).
+-- ./refunds verify checks what they would.
+-- The application's user may neither update nor delete the rows of a table that is called append-only here
+-- (db/grants/afterMigrate.sql).
+-- jOOQ generates its classes from this file, and skips what is marked for it to ignore.
 
--- What was captured and what of it is promised or given back. One row is one payment of one caller.
-CREATE TABLE payments (
-    scope               VARCHAR(64)  NOT NULL,
-    payment_id          VARCHAR(128) NOT NULL,
-    provider            VARCHAR(32)  NOT NULL,
-    provider_account    VARCHAR(128) NOT NULL,
-    provider_payment_id VARCHAR(255) NOT NULL,
-    currency            CHAR(3)      NOT NULL,
-    captured_minor      BIGINT       NOT NULL,
-    reserved_minor      BIGINT       NOT NULL DEFAULT 0,
-    refunded_minor      BIGINT       NOT NULL DEFAULT 0,
-    excess_minor        BIGINT       NOT NULL DEFAULT 0,
-    disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
-    created_at          DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
-    CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
-    CONSTRAINT ck_payments_no_negative_part CHECK (reserved_minor >= 0 AND refunded_minor >= 0 AND excess_minor >= 0),
-    CONSTRAINT ck_payments_not_over_refunded CHECK (reserved_minor + refunded_minor - excess_minor <= captured_minor)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- One refund. Every change of state names id, state, attempt and claim.
+-- Refunds and their fence -------------------------------------------------------------------------------------------
+
+-- One refund, identified by its caller (scope) and its operation key.
+-- Each claim raises attempt, and every later write names state, attempt and claim_id in its WHERE clause: the fence.
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
+
+    -- The order, which never changes. request_hash tells a repeated request from a reused key.
     scope              VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
     request_hash       CHAR(64)     NOT NULL,
     payment_id         VARCHAR(128) NOT NULL,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
+    -- The idempotency key that the provider sees.
     provider_key       VARCHAR(64)  NOT NULL,
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
     reason             VARCHAR(500) NULL,
     priority           INT          NOT NULL,
     metadata           JSON         NULL,
+    approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- The operator who asked for it; null if its caller did.
+    requested_by       VARCHAR(128) NULL,
+
+    -- The fence. Another claim may take the refund over after lease_until.
     state              VARCHAR(16)  NOT NULL,
-    next_action        VARCHAR(16)  NOT NULL,
     attempt            BIGINT       NOT NULL DEFAULT 0,
     claim_id           CHAR(36)     NULL,
     lease_until        DATETIME(6)  NULL,
+
+    -- What comes next, and when. New evidence makes the refund due, but no earlier than not_before.
+    next_action        VARCHAR(16)  NOT NULL,
     next_run_at        DATETIME(6)  NULL,
+    not_before         DATETIME(6)  NULL,
+    -- Why a ready refund may not be sent yet. It has no due time meanwhile, so nothing polls it.
+    hold               VARCHAR(16)  NULL,
+    -- When the sweep last woke its workflow, and from when the sweep may do so again.
     swept_at           DATETIME(6)  NULL,
+    overdue_from       DATETIME(6) /* [jooq ignore start] */
+        GENERATED ALWAYS AS (GREATEST(next_run_at, COALESCE(swept_at, next_run_at))) VIRTUAL /* [jooq ignore stop] */,
+
+    -- What happened. A resend repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
     provider_refund_id VARCHAR(255) NULL,
@@ -65,8 +71,10 @@ CREATE TABLE refund_jobs (
     CONSTRAINT ck_refund_jobs_state CHECK (state IN
         ('ready', 'running', 'succeeded', 'failed', 'manual_review', 'returned', 'cancelled')),
     CONSTRAINT ck_refund_jobs_next_action CHECK (next_action IN ('send', 'reconcile')),
-    CONSTRAINT ck_refund_jobs_only_running_is_held CHECK
-        ((state = 'running') = (claim_id IS NOT NULL) AND (state = 'running') = (lease_until IS NOT NULL)),
+    -- A running refund has a claim. A closed one has a claim while late evidence against it is looked up.
+    CONSTRAINT ck_refund_jobs_claim CHECK ((claim_id IS NULL) = (lease_until IS NULL)
+        AND (state IN ('succeeded', 'failed') OR (state = 'running') = (claim_id IS NOT NULL))),
+    CONSTRAINT ck_refund_jobs_hold CHECK (hold IS NULL OR (state = 'ready' AND next_run_at IS NULL)),
     CONSTRAINT ck_refund_jobs_success_has_its_refund CHECK
         (state NOT IN ('succeeded', 'returned') OR provider_refund_id IS NOT NULL),
     CONSTRAINT ck_refund_jobs_review_has_its_reason CHECK ((state = 'manual_review') = (review_reason IS NOT NULL)),
@@ -74,35 +82,47 @@ CREATE TABLE refund_jobs (
         ((state IN ('succeeded', 'failed', 'returned', 'cancelled')) = (closed_at IS NOT NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The sweep: what is due or whose lease is over, the longest unswept first.
-CREATE INDEX ix_refund_jobs_sweep_due ON refund_jobs (state, next_run_at);
+-- The sweep: refunds whose lease is over, and those that are overdue, however many others wait.
 CREATE INDEX ix_refund_jobs_sweep_lease ON refund_jobs (state, lease_until);
--- A payment's refunds, and matching a webhook that names only the payment.
+CREATE INDEX ix_refund_jobs_overdue ON refund_jobs (provider, state, next_action, overdue_from, id);
+-- A payment's refunds.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id);
--- A caller's own list by state, newest last.
+-- A caller's own lists.
 CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, id);
--- The desk's list and the numbers per provider.
+CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
+-- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, id);
+CREATE INDEX ix_refund_jobs_hold ON refund_jobs (hold);
+CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
+CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor);
 
--- Every claim that was ever given, with its one call.
+-- Every claim that was ever granted, with its one call to the provider.
 CREATE TABLE refund_attempts (
-    job_id     BIGINT       NOT NULL,
-    attempt    BIGINT       NOT NULL,
-    claim_id   CHAR(36)     NOT NULL,
-    kind       VARCHAR(16)  NOT NULL,
-    claimed_at DATETIME(6)  NOT NULL,
-    called_at  DATETIME(6)  NULL,
-    heard      VARCHAR(32)  NULL,
-    ended_at   DATETIME(6)  NULL,
-    ended_as   VARCHAR(32)  NULL,
-    worker     VARCHAR(128) NOT NULL,
+    job_id         BIGINT       NOT NULL,
+    attempt        BIGINT       NOT NULL,
+    claim_id       CHAR(36)     NOT NULL,
+    -- reconcile is the look-up of an open refund, verify that of a closed one.
+    kind           VARCHAR(16)  NOT NULL,
+    worker         VARCHAR(128) NOT NULL,
+    claimed_at     DATETIME(6)  NOT NULL,
+    -- Committed before the call is made. With a time here and no outcome, nobody knows what the call did.
+    called_at      DATETIME(6)  NULL,
+    heard          VARCHAR(32)  NULL,
+    -- Why the call was not begun or brought no answer, and the wait that the provider asked for.
+    detail         VARCHAR(500) NULL,
+    retry_after_ms BIGINT       NULL,
+    ended_at       DATETIME(6)  NULL,
+    ended_as       VARCHAR(32)  NULL,
     CONSTRAINT pk_refund_attempts PRIMARY KEY (job_id, attempt),
     CONSTRAINT uk_refund_attempts_claim UNIQUE (claim_id),
-    CONSTRAINT ck_refund_attempts_kind CHECK (kind IN ('send', 'reconcile', 'weigh', 'verify')),
+    CONSTRAINT ck_refund_attempts_kind CHECK (kind IN ('send', 'reconcile', 'verify')),
     CONSTRAINT ck_refund_attempts_end CHECK ((ended_at IS NULL) = (ended_as IS NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Who moved a refund, from where to where, and why. Append-only.
+-- The refunds whose newest claim ended in a question for a person.
+CREATE INDEX ix_refund_attempts_ended_as ON refund_attempts (ended_as, job_id, attempt);
+
+-- Who moved a refund, from which state to which, and why. Append-only.
 CREATE TABLE refund_transitions (
     id         BIGINT       NOT NULL AUTO_INCREMENT,
     job_id     BIGINT       NOT NULL,
@@ -118,23 +138,151 @@ CREATE TABLE refund_transitions (
 
 CREATE INDEX ix_refund_transitions_job ON refund_transitions (job_id, id);
 
--- Whatever a provider or a person said, whoever heard it and however late. Append-only.
+
+-- Payments and what left them ---------------------------------------------------------------------------------------
+
+-- One payment of one caller, and its balance. It can still refund captured - reserved - refunded - outside.
+CREATE TABLE payments (
+    scope               VARCHAR(64)  NOT NULL,
+    payment_id          VARCHAR(128) NOT NULL,
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    currency            CHAR(3)      NOT NULL,
+    captured_minor      BIGINT       NOT NULL,
+    -- The sums of its open refunds, of its rows in payment_refunds, and of its rows in outside_money.
+    reserved_minor      BIGINT       NOT NULL DEFAULT 0,
+    refunded_minor      BIGINT       NOT NULL DEFAULT 0,
+    outside_minor       BIGINT       NOT NULL DEFAULT 0,
+    -- By how much these three exceed what was captured. Money that is gone already is booked even then.
+    excess_minor        BIGINT       NOT NULL DEFAULT 0,
+    disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- When we learnt of its newest lost dispute. A refund that was accepted before then is not sent.
+    dispute_lost_at     DATETIME(6)  NULL,
+    created_at          DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
+    -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
+    CONSTRAINT uk_payments_one_owner UNIQUE (provider, provider_account, provider_payment_id),
+    CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
+    CONSTRAINT ck_payments_no_negative_part CHECK (reserved_minor >= 0 AND refunded_minor >= 0 AND excess_minor >= 0),
+    CONSTRAINT ck_payments_not_over_refunded CHECK
+        (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The business row: a refund that really happened. It is written in the transaction that ends the refund.
+CREATE TABLE payment_refunds (
+    job_id             BIGINT       NOT NULL,
+    scope              VARCHAR(64)  NOT NULL,
+    payment_id         VARCHAR(128) NOT NULL,
+    amount_minor       BIGINT       NOT NULL,
+    currency           CHAR(3)      NOT NULL,
+    -- What it takes from the balance, in the payment's currency. Null unless the money moved in another currency.
+    counted_minor      BIGINT       NULL,
+    provider_refund_id VARCHAR(255) NOT NULL,
+    completed_at       DATETIME(6)  NOT NULL,
+    returned_at        DATETIME(6)  NULL,
+    CONSTRAINT pk_payment_refunds PRIMARY KEY (job_id),
+    CONSTRAINT ck_payment_refunds_amount CHECK (amount_minor > 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_payment_refunds_payment ON payment_refunds (scope, payment_id);
+CREATE INDEX ix_payment_refunds_completed ON payment_refunds (completed_at);
+
+-- Money that left a payment other than by one of our refunds. It is written under the payment's lock.
+-- reference is the id of the provider's refund, of the dispute or of the transfer.
+-- counted_minor is what the row takes from the balance unless it is reversed or ours; counted_at is when that began.
+CREATE TABLE outside_money (
+    id             BIGINT       NOT NULL AUTO_INCREMENT,
+    scope          VARCHAR(64)  NOT NULL,
+    payment_id     VARCHAR(128) NOT NULL,
+    kind           VARCHAR(16)  NOT NULL,
+    reference      VARCHAR(255) NOT NULL,
+    state          VARCHAR(16)  NOT NULL,
+    amount_minor   BIGINT       NULL,
+    currency       CHAR(3)      NULL,
+    counted_minor  BIGINT       NOT NULL,
+    source         VARCHAR(16)  NOT NULL,
+    observation_id BIGINT       NULL,
+    counted_at     DATETIME(6)  NOT NULL,
+    created_at     DATETIME(6)  NOT NULL,
+    updated_at     DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_outside_money PRIMARY KEY (id),
+    CONSTRAINT uk_outside_money_once UNIQUE (scope, payment_id, kind, reference),
+    CONSTRAINT ck_outside_money_kind CHECK (kind IN ('refund', 'dispute', 'transfer')),
+    CONSTRAINT ck_outside_money_state CHECK (state IN ('reported', 'booked', 'unconfirmed', 'reversed', 'ours')),
+    CONSTRAINT ck_outside_money_counted CHECK (counted_minor > 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_outside_money_reference ON outside_money (reference);
+
+-- A provider's refunds that matched none of ours when they were reported, and their look-ups.
+-- A refund may name its payment by two ids, such as Stripe's payment intent and charge.
+-- attempt is the fencing token: each look-up and each hint raises it.
+CREATE TABLE reported_refunds (
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_refund_id  VARCHAR(255) NOT NULL,
+    provider_payment_id VARCHAR(255) NULL,
+    other_payment_id    VARCHAR(255) NULL,
+    amount_minor        BIGINT       NULL,
+    currency            CHAR(3)      NULL,
+    state               VARCHAR(16)  NOT NULL,
+    source              VARCHAR(16)  NOT NULL,
+    observation_id      BIGINT       NULL,
+    failure_reported    BOOLEAN      NOT NULL DEFAULT FALSE,
+    attempt             BIGINT       NOT NULL DEFAULT 0,
+    next_look_up_at     DATETIME(6)  NULL,
+    first_look_up_at    DATETIME(6)  NULL,
+    CONSTRAINT pk_reported_refunds PRIMARY KEY (provider, provider_account, provider_refund_id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_reported_refunds_due ON reported_refunds (provider, provider_account, next_look_up_at);
+CREATE INDEX ix_reported_refunds_payment ON reported_refunds (provider_payment_id);
+CREATE INDEX ix_reported_refunds_other_payment ON reported_refunds (other_payment_id);
+
+-- What providers reported of disputes: at most one row for each status, in any order. Append-only.
+-- The amount is null if the report had none; reported_at is by the provider's clock.
+CREATE TABLE dispute_reports (
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    dispute_id          VARCHAR(255) NOT NULL,
+    status              VARCHAR(8)   NOT NULL,
+    amount_minor        BIGINT       NULL,
+    currency            CHAR(3)      NULL,
+    reported_at         DATETIME(6)  NULL,
+    heard_at            DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_dispute_reports PRIMARY KEY (provider, provider_account, provider_payment_id, dispute_id, status),
+    CONSTRAINT ck_dispute_reports_status CHECK (status IN ('open', 'won', 'lost'))
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+
+-- Evidence ----------------------------------------------------------------------------------------------------------
+
+-- Whatever a provider or a person said about a refund, however late it came. Append-only.
 CREATE TABLE provider_observations (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
+    -- The same in every delivery of the same message.
     dedup_key           VARCHAR(255) NOT NULL,
     kind                VARCHAR(16)  NOT NULL,
+    -- Null for an orphan, which matched no refund when it came.
     job_id              BIGINT       NULL,
+    -- The claim whose call got this reply; null if it is no reply.
     attempt             BIGINT       NULL,
     provider_key        VARCHAR(64)  NULL,
     provider_refund_id  VARCHAR(255) NULL,
     provider_payment_id VARCHAR(255) NULL,
     outcome             VARCHAR(32)  NOT NULL,
     detail              VARCHAR(500) NULL,
+    -- The status in the provider's own word.
     status_word         VARCHAR(64)  NULL,
     amount_minor        BIGINT       NULL,
     currency            CHAR(3)      NULL,
+    -- The number by which the customer's bank finds the refund, such as an ARN.
+    bank_reference      VARCHAR(255) NULL,
+    -- True for a proof. False for a hint, which only causes a look-up.
     verified            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
     heard_at            DATETIME(6)  NOT NULL,
@@ -144,11 +292,12 @@ CREATE TABLE provider_observations (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_provider_observations_job ON provider_observations (job_id, id);
--- A later match: by our key, or by the provider's id of the refund.
+-- An orphan is matched later by our key, or by the provider's id of the refund.
 CREATE INDEX ix_provider_observations_provider_key ON provider_observations (provider, provider_account, provider_key);
 CREATE INDEX ix_provider_observations_refund_id ON provider_observations (provider, provider_account, provider_refund_id);
+CREATE INDEX ix_provider_observations_bank_reference ON provider_observations (bank_reference);
 
--- A match that was found after the observation was stored: the observation itself never changes. Append-only.
+-- The refund that an orphan was matched to later. The observation itself never changes. Append-only.
 CREATE TABLE observation_matches (
     observation_id BIGINT      NOT NULL,
     job_id         BIGINT      NOT NULL,
@@ -159,7 +308,7 @@ CREATE TABLE observation_matches (
 
 CREATE INDEX ix_observation_matches_job ON observation_matches (job_id);
 
--- Evidence that no decision has weighed yet. The fenced write deletes what it weighed.
+-- Observations that no decision has evaluated yet. The fenced write deletes those that it has evaluated.
 CREATE TABLE unread_evidence (
     observation_id BIGINT      NOT NULL,
     job_id         BIGINT      NOT NULL,
@@ -169,52 +318,88 @@ CREATE TABLE unread_evidence (
 
 CREATE INDEX ix_unread_evidence_since ON unread_evidence (since);
 
--- The business row: a refund that really happened, booked once.
-CREATE TABLE payment_refunds (
-    job_id             BIGINT       NOT NULL,
-    scope              VARCHAR(64)  NOT NULL,
-    payment_id         VARCHAR(128) NOT NULL,
-    amount_minor       BIGINT       NOT NULL,
-    currency           CHAR(3)      NOT NULL,
+
+-- Settlement files --------------------------------------------------------------------------------------------------
+
+-- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all
+-- evidence from it is stored. period_from and period_until are null for a file without dates.
+-- overruled is the doubt in spite of which the file was taken.
+CREATE TABLE settlement_files (
+    id               BIGINT       NOT NULL AUTO_INCREMENT,
+    provider         VARCHAR(32)  NOT NULL,
+    provider_account VARCHAR(128) NOT NULL,
+    sha256           CHAR(64)     NOT NULL,
+    format           VARCHAR(16)  NOT NULL,
+    name             VARCHAR(200) NOT NULL,
+    refund_lines     BIGINT       NOT NULL,
+    period_from      DATETIME(6)  NULL,
+    period_until     DATETIME(6)  NULL,
+    overruled        VARCHAR(300) NULL,
+    brought_by       VARCHAR(128) NOT NULL,
+    brought_at       DATETIME(6)  NOT NULL,
+    lines_done       BIGINT       NOT NULL DEFAULT 0,
+    progress_at      DATETIME(6)  NOT NULL,
+    stored_at        DATETIME(6)  NULL,
+    compared_at      DATETIME(6)  NULL,
+    CONSTRAINT pk_settlement_files PRIMARY KEY (id),
+    CONSTRAINT uk_settlement_files_content UNIQUE (provider, provider_account, sha256)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_settlement_files_brought ON settlement_files (brought_at);
+
+-- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
+-- provider_payment_ids has a blank between the ids.
+CREATE TABLE settlement_lines (
+    file_id              BIGINT       NOT NULL,
+    line                 BIGINT       NOT NULL,
+    provider_refund_id   VARCHAR(255) NOT NULL,
+    provider_key         VARCHAR(255) NULL,
+    provider_payment_ids VARCHAR(511) NOT NULL,
+    entry                VARCHAR(255) NOT NULL,
+    status               VARCHAR(16)  NOT NULL,
+    amount_minor         BIGINT       NOT NULL,
+    currency             CHAR(3)      NOT NULL,
+    may_be_converted     BOOLEAN      NOT NULL,
+    at                   DATETIME(6)  NULL,
+    CONSTRAINT pk_settlement_lines PRIMARY KEY (file_id, line)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_settlement_lines_refund ON settlement_lines (provider_refund_id);
+
+-- Differences that a person has explained. digest covers the facts that they saw. Append-only.
+CREATE TABLE settlement_explanations (
+    id                 BIGINT       NOT NULL AUTO_INCREMENT,
+    provider           VARCHAR(32)  NOT NULL,
+    provider_account   VARCHAR(128) NOT NULL,
     provider_refund_id VARCHAR(255) NOT NULL,
-    completed_at       DATETIME(6)  NOT NULL,
-    returned_at        DATETIME(6)  NULL,
-    CONSTRAINT pk_payment_refunds PRIMARY KEY (job_id),
-    CONSTRAINT ck_payment_refunds_amount CHECK (amount_minor > 0)
+    difference         VARCHAR(32)  NOT NULL,
+    digest             CHAR(32)     NOT NULL,
+    explained_by       VARCHAR(128) NOT NULL,
+    reason             VARCHAR(500) NOT NULL,
+    at                 DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_settlement_explanations PRIMARY KEY (id),
+    CONSTRAINT uk_settlement_explanations_once UNIQUE (provider, provider_account, provider_refund_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_payment_refunds_payment ON payment_refunds (scope, payment_id);
+CREATE INDEX ix_settlement_explanations_at ON settlement_explanations (at);
 
--- Outgoing events, written in the transaction that makes them true.
-CREATE TABLE outbox_events (
-    id           BIGINT       NOT NULL AUTO_INCREMENT,
-    event_id     CHAR(36)     NOT NULL,
-    job_id       BIGINT       NOT NULL,
-    type         VARCHAR(64)  NOT NULL,
-    payload      JSON         NOT NULL,
-    created_at   DATETIME(6)  NOT NULL,
-    tries        INT          NOT NULL DEFAULT 0,
-    next_try_at  DATETIME(6)  NULL,
-    delivered_at DATETIME(6)  NULL,
-    dead_at      DATETIME(6)  NULL,
-    CONSTRAINT pk_outbox_events PRIMARY KEY (id),
-    CONSTRAINT uk_outbox_events_event UNIQUE (event_id)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The relay: what waits, in order.
-CREATE INDEX ix_outbox_events_waiting ON outbox_events (delivered_at, next_try_at, id);
-CREATE INDEX ix_outbox_events_job ON outbox_events (job_id, id);
+-- What operators did ------------------------------------------------------------------------------------------------
+-- The audit log reads these tables newest first, which is what their indexes on times are for.
 
 -- What a person decided about a refund, who proposed it and who approved it.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
     job_id             BIGINT        NOT NULL,
+    -- The refund's attempt as its author saw it.
     attempt            BIGINT        NOT NULL,
     resolution         VARCHAR(32)   NOT NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
+    -- What is said to have moved. Amount and currency are null where they are as ordered.
     provider_refund_id VARCHAR(255)  NULL,
     moved_minor        BIGINT        NULL,
+    moved_currency     CHAR(3)       NULL,
     proposed_by        VARCHAR(128)  NOT NULL,
     proposed_at        DATETIME(6)   NOT NULL,
     approved_by        VARCHAR(128)  NULL,
@@ -226,8 +411,84 @@ CREATE TABLE review_resolutions (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
+-- The refunds that were paid another way.
+CREATE INDEX ix_review_resolutions_resolution ON review_resolutions (resolution, job_id);
+CREATE INDEX ix_review_resolutions_proposed ON review_resolutions (proposed_at);
+CREATE INDEX ix_review_resolutions_approved ON review_resolutions (approved_at);
+CREATE INDEX ix_review_resolutions_proposer ON review_resolutions (proposed_by, proposed_at);
+CREATE INDEX ix_review_resolutions_approver ON review_resolutions (approved_by, approved_at);
 
--- What operators switched for a provider. No row: nothing was ever switched.
+-- Who approved or rejected a refund before it was sent. digest covers what the operator saw. Append-only.
+CREATE TABLE refund_approvals (
+    id       BIGINT       NOT NULL AUTO_INCREMENT,
+    job_id   BIGINT       NOT NULL,
+    decision VARCHAR(16)  NOT NULL,
+    digest   CHAR(64)     NOT NULL,
+    operator VARCHAR(128) NOT NULL,
+    reason   VARCHAR(500) NULL,
+    at       DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_refund_approvals PRIMARY KEY (id),
+    CONSTRAINT uk_refund_approvals_once UNIQUE (job_id, digest),
+    CONSTRAINT ck_refund_approvals_decision CHECK (decision IN ('approved', 'rejected'))
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_refund_approvals_at ON refund_approvals (at);
+
+-- Orphans that a person has explained. Append-only.
+CREATE TABLE dismissed_orphans (
+    observation_id BIGINT       NOT NULL,
+    dismissed_by   VARCHAR(128) NOT NULL,
+    reason         VARCHAR(500) NOT NULL,
+    at             DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_dismissed_orphans PRIMARY KEY (observation_id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_dismissed_orphans_at ON dismissed_orphans (at);
+
+-- Returned refunds that a person has dealt with. Append-only.
+CREATE TABLE handled_returns (
+    job_id     BIGINT       NOT NULL,
+    handled_by VARCHAR(128) NOT NULL,
+    reason     VARCHAR(500) NOT NULL,
+    at         DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_handled_returns PRIMARY KEY (job_id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_handled_returns_at ON handled_returns (at);
+
+-- What operators did that no other table keeps. scope and operation_key are null unless it concerns one refund.
+-- Append-only.
+CREATE TABLE operator_actions (
+    id            BIGINT        NOT NULL AUTO_INCREMENT,
+    operator      VARCHAR(128)  NOT NULL,
+    action        VARCHAR(32)   NOT NULL,
+    scope         VARCHAR(64)   NULL,
+    operation_key VARCHAR(128)  NULL,
+    detail        VARCHAR(500)  NULL,
+    reason        VARCHAR(1000) NULL,
+    at            DATETIME(6)   NOT NULL,
+    CONSTRAINT pk_operator_actions PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_operator_actions_at ON operator_actions (at);
+CREATE INDEX ix_operator_actions_operator ON operator_actions (operator, at);
+CREATE INDEX ix_operator_actions_action ON operator_actions (action, at);
+CREATE INDEX ix_operator_actions_refund ON operator_actions (scope, operation_key);
+
+-- Who is logged in at the desk. The id is a hash of the browser's cookie and the operator's configured password,
+-- so this table can neither be used to log in nor be forged.
+CREATE TABLE desk_sessions (
+    id           CHAR(64)     NOT NULL,
+    operator     VARCHAR(128) NOT NULL,
+    started_at   DATETIME(6)  NOT NULL,
+    last_used_at DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_desk_sessions PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+
+-- Providers ---------------------------------------------------------------------------------------------------------
+
+-- Whether sends to a provider are paused, and the rate limit that an operator has set. No row means neither.
 CREATE TABLE provider_switches (
     provider         VARCHAR(32)   NOT NULL,
     sends_paused     BOOLEAN       NOT NULL DEFAULT FALSE,
@@ -239,11 +500,101 @@ CREATE TABLE provider_switches (
     CONSTRAINT ck_provider_switches_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The server that these tables live on, as it named itself when they were first used (one row).
+-- Every change of these controls: who, when and why. Append-only.
+CREATE TABLE provider_switch_changes (
+    id               BIGINT        NOT NULL AUTO_INCREMENT,
+    provider         VARCHAR(32)   NOT NULL,
+    sends_paused     BOOLEAN       NOT NULL,
+    calls_per_second DECIMAL(10,3) NULL,
+    changed_by       VARCHAR(128)  NOT NULL,
+    reason           VARCHAR(500)  NOT NULL,
+    at               DATETIME(6)   NOT NULL,
+    CONSTRAINT pk_provider_switch_changes PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
+CREATE TABLE provider_budgets (
+    provider   VARCHAR(32) NOT NULL,
+    paid_until DATETIME(6) NOT NULL,
+    CONSTRAINT pk_provider_budgets PRIMARY KEY (provider)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+
+-- Callers -----------------------------------------------------------------------------------------------------------
+
+-- Outgoing events, written in the transaction that makes them true.
+-- Each is exactly one of these: waiting (next_try_at says from when it is due), delivered, or dead.
+CREATE TABLE outbox_events (
+    id             BIGINT       NOT NULL AUTO_INCREMENT,
+    event_id       CHAR(36)     NOT NULL,
+    -- The refund; for an event about a row of outside_money, the negative of that row's id.
+    job_id         BIGINT       NOT NULL,
+    type           VARCHAR(64)  NOT NULL,
+    payload        JSON         NOT NULL,
+    created_at     DATETIME(6)  NOT NULL,
+    tries          INT          NOT NULL DEFAULT 0,
+    next_try_at    DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
+    -- Its time limit counts from here. Null again when an operator has it sent once more.
+    first_tried_at DATETIME(6)  NULL,
+    trouble        VARCHAR(200) NULL,
+    delivered_at   DATETIME(6)  NULL,
+    dead_at        DATETIME(6)  NULL,
+    -- The last operator who had it sent once more.
+    redriven_by    VARCHAR(128) NULL,
+    redriven_at    DATETIME(6)  NULL,
+    redrive_reason VARCHAR(500) NULL,
+    CONSTRAINT pk_outbox_events PRIMARY KEY (id),
+    CONSTRAINT uk_outbox_events_event UNIQUE (event_id),
+    CONSTRAINT ck_outbox_events_waiting_delivered_or_dead CHECK
+        ((next_try_at IS NULL) = (delivered_at IS NOT NULL OR dead_at IS NOT NULL)
+            AND (delivered_at IS NULL OR dead_at IS NULL))
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_outbox_events_job ON outbox_events (job_id, id);
+-- The relay's next page, the list of dead events, and the oldest for deletion.
+CREATE INDEX ix_outbox_events_due ON outbox_events (next_try_at, id);
+CREATE INDEX ix_outbox_events_dead ON outbox_events (dead_at, id);
+CREATE INDEX ix_outbox_events_oldest ON outbox_events (created_at);
+
+-- The nonces of signed requests, so that a recorded request cannot be played again.
+CREATE TABLE request_nonces (
+    client  VARCHAR(64)  NOT NULL,
+    path    VARCHAR(512) NOT NULL,
+    nonce   VARCHAR(64)  NOT NULL,
+    seen_at DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_request_nonces PRIMARY KEY (client, path, nonce)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_request_nonces_oldest ON request_nonces (seen_at);
+
+-- What was accepted from a caller that has daily limits. utc_day is the midnight at which the day begins.
+CREATE TABLE daily_totals (
+    scope          VARCHAR(64) NOT NULL,
+    currency       CHAR(3)     NOT NULL,
+    utc_day        DATETIME(6) NOT NULL,
+    accepted_minor BIGINT      NOT NULL,
+    CONSTRAINT pk_daily_totals PRIMARY KEY (scope, currency, utc_day)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+
+-- Which database this is --------------------------------------------------------------------------------------------
+
+-- One row, which tells these tables from all others that use the same Temporal server.
+CREATE TABLE database_id (
+    id CHAR(36) NOT NULL,
+    CONSTRAINT pk_database_id PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+/* [jooq ignore start] */
+INSERT INTO database_id VALUES (UUID());
+/* [jooq ignore stop] */
+
+-- One row: the server that these tables live on. On another server, commits may have been lost.
 CREATE TABLE database_identity (
     id          INT         NOT NULL,
     server_uuid VARCHAR(64) NOT NULL,
     noted_at    DATETIME(6) NOT NULL,
+    -- When an operator last said that these tables may have lost commits; null if never.
+    adopted_at  DATETIME(6) NULL,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

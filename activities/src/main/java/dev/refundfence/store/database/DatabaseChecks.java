@@ -68,7 +68,7 @@ public final class DatabaseChecks {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 
-    /** Whether the user can change a payment's captured amount, as after an interrupted upgrade. */
+    /** Whether the user can change a payment's captured amount, because somebody granted it more than the migration does. */
     public boolean canChangeOrders() {
         return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.CAPTURED_MINOR, 1L).where(DSL.falseCondition()));
     }

@@ -4,16 +4,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -48,18 +44,7 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
-        Flyway migrations = flyway.locations(locations.toArray(String[]::new)).load();
-        try {
-            migrations.migrate();
-        } catch (FlywayException failed) {
-            if (Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(SQLIntegrityConstraintViolationException.class::isInstance)) {
-                // Existing rows violate a new unique key. That is always a migration's first statement, so nothing
-                // changed. Remove Flyway's record of the failure, which would keep both versions from starting.
-                migrations.repair();
-            }
-            throw failed;
-        }
+        flyway.locations(locations.toArray(String[]::new)).load().migrate();
     }
 
     private static String quoted(String name) {

@@ -57,7 +57,6 @@ public record RefundHistory(
     static final String VERIFY = "verify";
 
     // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
-    // Claims of kind `weigh` are from before migration 12, and made no call.
     private static final String QUERY = """
             SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.dispute_lost_at, p.excess_minor,
                 p.outside_minor, s.changed_at,
@@ -72,7 +71,7 @@ public record RefundHistory(
             LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, observation_id FROM observation_matches WHERE job_id = ?) k ON TRUE
-            LEFT JOIN refund_attempts a ON a.job_id = k.job_id AND a.attempt = k.attempt AND a.kind <> 'weigh'
+            LEFT JOIN refund_attempts a ON a.job_id = k.job_id AND a.attempt = k.attempt
             LEFT JOIN provider_observations o ON o.id = k.observation
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
             WHERE p.scope = ? AND p.payment_id = ?""";

@@ -137,33 +137,4 @@ class SchemaTest {
             }
         }
     }
-
-    @Test
-    void upgrade_waits_until_each_payment_has_one_owner_and_takes_back_the_right_to_change_an_order() {
-        SchemaAccess access = store.server.freshSchema();
-        Flyway.configure()
-                .dataSource(access.url(), access.migrationUser(), access.migrationPassword())
-                .target("8")
-                .load()
-                .migrate();
-        DatabaseLogin migrating = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
-        try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
-            owner.execute("GRANT UPDATE ON refund_jobs TO '" + access.user() + "'@'%'");
-            for (String scope : List.of("one", "other")) {
-                owner.execute(
-                        "INSERT INTO payments VALUES (?, 'p', 'stripe', 'a', 'pi_1', 'EUR', 5, 0, 0, 0, FALSE, NOW())",
-                        scope);
-            }
-            assertThatThrownBy(() -> Schema.migrate(migrating, access.user())).hasMessageContaining("pi_1");
-            owner.execute("UPDATE payments SET provider_payment_id = 'void' WHERE scope = 'other'");
-        }
-
-        Schema.migrate(migrating, access.user());
-
-        try (var application = DSL.using(access.url(), access.user(), access.password())) {
-            application.execute("UPDATE refund_jobs SET attempt = 1");
-            assertThatThrownBy(() -> application.execute("UPDATE refund_jobs SET amount_minor = 1"))
-                    .hasMessageContaining("denied");
-        }
-    }
 }
