@@ -17,8 +17,8 @@ GRANT SELECT, INSERT, UPDATE (state, amount_minor, currency, counted_minor, coun
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.reported_refunds TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_switches TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.provider_switch_changes TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.provider_control_changes TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
@@ -29,5 +29,5 @@ GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dispute_reports TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_approvals TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_budgets TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};

@@ -107,7 +107,7 @@ CREATE TABLE refund_attempts (
     claimed_at     DATETIME(6)  NOT NULL,
     -- Committed before the call is made. With a time here and no outcome, nobody knows what the call did.
     called_at      DATETIME(6)  NULL,
-    heard          VARCHAR(32)  NULL,
+    outcome        VARCHAR(32)  NULL,
     -- Why the call was not begun or brought no answer, and the wait that the provider asked for.
     detail         VARCHAR(500) NULL,
     retry_after_ms BIGINT       NULL,
@@ -251,7 +251,7 @@ CREATE TABLE dispute_reports (
     amount_minor        BIGINT       NULL,
     currency            CHAR(3)      NULL,
     reported_at         DATETIME(6)  NULL,
-    heard_at            DATETIME(6)  NOT NULL,
+    received_at         DATETIME(6)  NOT NULL,
     CONSTRAINT pk_dispute_reports PRIMARY KEY (provider, provider_account, provider_payment_id, dispute_id, status),
     CONSTRAINT ck_dispute_reports_status CHECK (status IN ('open', 'won', 'lost'))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -285,7 +285,7 @@ CREATE TABLE provider_observations (
     -- True for a proof. False for a hint, which only causes a look-up.
     verified            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
-    heard_at            DATETIME(6)  NOT NULL,
+    received_at         DATETIME(6)  NOT NULL,
     CONSTRAINT pk_provider_observations PRIMARY KEY (id),
     CONSTRAINT uk_provider_observations_dedup UNIQUE (provider, dedup_key),
     CONSTRAINT ck_provider_observations_kind CHECK (kind IN ('send', 'lookup', 'event', 'resolution', 'settlement'))
@@ -489,19 +489,19 @@ CREATE TABLE desk_sessions (
 -- Providers ---------------------------------------------------------------------------------------------------------
 
 -- Whether sends to a provider are paused, and the rate limit that an operator has set. No row means neither.
-CREATE TABLE provider_switches (
+CREATE TABLE provider_controls (
     provider         VARCHAR(32)   NOT NULL,
     sends_paused     BOOLEAN       NOT NULL DEFAULT FALSE,
     pause_reason     VARCHAR(500)  NULL,
     calls_per_second DECIMAL(10,3) NULL,
     changed_by       VARCHAR(128)  NOT NULL,
     changed_at       DATETIME(6)   NOT NULL,
-    CONSTRAINT pk_provider_switches PRIMARY KEY (provider),
-    CONSTRAINT ck_provider_switches_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
+    CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
+    CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Every change of these controls: who, when and why. Append-only.
-CREATE TABLE provider_switch_changes (
+CREATE TABLE provider_control_changes (
     id               BIGINT        NOT NULL AUTO_INCREMENT,
     provider         VARCHAR(32)   NOT NULL,
     sends_paused     BOOLEAN       NOT NULL,
@@ -509,14 +509,14 @@ CREATE TABLE provider_switch_changes (
     changed_by       VARCHAR(128)  NOT NULL,
     reason           VARCHAR(500)  NOT NULL,
     at               DATETIME(6)   NOT NULL,
-    CONSTRAINT pk_provider_switch_changes PRIMARY KEY (id)
+    CONSTRAINT pk_provider_control_changes PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
-CREATE TABLE provider_budgets (
+CREATE TABLE provider_rate_limits (
     provider   VARCHAR(32) NOT NULL,
     paid_until DATETIME(6) NOT NULL,
-    CONSTRAINT pk_provider_budgets PRIMARY KEY (provider)
+    CONSTRAINT pk_provider_rate_limits PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 
@@ -536,7 +536,7 @@ CREATE TABLE outbox_events (
     next_try_at    DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     -- Its time limit counts from here. Null again when an operator has it sent once more.
     first_tried_at DATETIME(6)  NULL,
-    trouble        VARCHAR(200) NULL,
+    last_error     VARCHAR(200) NULL,
     delivered_at   DATETIME(6)  NULL,
     dead_at        DATETIME(6)  NULL,
     -- The last operator who had it sent once more.

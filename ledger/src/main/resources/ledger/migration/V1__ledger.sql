@@ -99,7 +99,7 @@ CREATE TABLE webhook_events (
     next_try_at  DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     delivered_at DATETIME(6)   NULL,
     -- Why the last try failed.
-    trouble      VARCHAR(200)  NULL,
+    last_error   VARCHAR(200)  NULL,
     created_at   DATETIME(6)   NOT NULL DEFAULT (UTC_TIMESTAMP(6)),
     PRIMARY KEY (id),
     CONSTRAINT ck_webhook_events_type_known CHECK (type IN ('refund.succeeded', 'refund.failed')),

@@ -97,7 +97,7 @@ class ProviderCallTest {
         provider.losesNextReply();
         assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
         assertThat(store.rows.observations(fence.jobId())).isEmpty();
-        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("unknown");
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
     }
 
     @Test

@@ -97,7 +97,7 @@ class UnstoredResultTest {
         });
         worker.send(fence);
         assertThat(worker.call.unstoredResults()).isEqualTo(1);
-        assertThat(store.rows.attempt(fence).getHeard()).isNull();
+        assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         return fence;
     }
 }

@@ -53,7 +53,7 @@ final class GuardsPage {
                   A backoff or a polling interval may end at any time.
                 - A Retry-After runs from the write that reads it, at most until the refund closes or an operator orders a call.
                 - A worker that hangs without a claim is assumed to be stopped by its step's time limit.
-                - The rate limit has its own simulation, `BudgetModelTest`.
+                - The rate limit has its own simulation, `RateLimitModelTest`.
                 - Progress is checked in a simple form: from the visited states, some path without further faults must lead to a closed refund
                   or to review, with no unread evidence.
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
-    private static final String HISTORY = "payments, provider_switches, database_identity, refund_attempts,"
+    private static final String HISTORY = "payments, provider_controls, database_identity, refund_attempts,"
             + " provider_observations, observation_matches, unread_evidence";
 
     private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing.md");
@@ -98,7 +98,7 @@ class CostTest {
 
     @Test
     void drawing_from_the_rate_limit_costs_a_claim_six_more() {
-        store.rows.execute("INSERT INTO provider_budgets VALUES ('ledger', UTC_TIMESTAMP(6))");
+        store.rows.execute("INSERT INTO provider_rate_limits VALUES ('ledger', UTC_TIMESTAMP(6))");
         RefundKey key = store.rows.key(store.accepted());
         RateLimitedClaims lanes =
                 new RateLimitedClaims(far.transactions, far.claims, Map.of(StoreFixture.LEDGER, 50.0));

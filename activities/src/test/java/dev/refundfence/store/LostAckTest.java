@@ -107,7 +107,7 @@ class LostAckTest {
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .fetch(row ->
-                        Arrays.asList(row.getKind(), row.getCalledAt() != null, row.getHeard(), row.getEndedAs())));
+                        Arrays.asList(row.getKind(), row.getCalledAt() != null, row.getOutcome(), row.getEndedAs())));
     }
 
     private static int appliedResolutions(long id) {

@@ -175,7 +175,7 @@ public final class Rows {
 
     public void pauseSends(String reason) {
         transactions.write(sql -> sql.execute(
-                "INSERT INTO provider_switches (provider, sends_paused, pause_reason, changed_by, changed_at)"
+                "INSERT INTO provider_controls (provider, sends_paused, pause_reason, changed_by, changed_at)"
                         + " VALUES (?, TRUE, ?, 'test', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE sends_paused = TRUE, pause_reason = ?",
                 StoreFixture.LEDGER,
@@ -184,7 +184,7 @@ public final class Rows {
     }
 
     public void resumeSends() {
-        execute("UPDATE provider_switches SET sends_paused = FALSE");
+        execute("UPDATE provider_controls SET sends_paused = FALSE");
     }
 
     public void execute(String statement) {

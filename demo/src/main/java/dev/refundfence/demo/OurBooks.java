@@ -36,7 +36,7 @@ final class OurBooks implements AutoCloseable {
 
     /** Counts the calls that were begun, but whose worker died before it recorded a result. */
     long callsWithoutResult() throws SQLException {
-        return count("refund_attempts WHERE called_at IS NOT NULL AND heard IS NULL");
+        return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
     }
 
     /** Calls that were begun, by kind. */

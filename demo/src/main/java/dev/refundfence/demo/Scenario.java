@@ -59,12 +59,12 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                         "answer with a wrong amount",
                         "stopped for a person, who had it looked up again"),
                 new Scenario(
-                        Map.of("do", "bounce", "ms", SOON_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
+                        Map.of("do", "return", "ms", SOON_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
                         "refund whose money came back",
                         "returned: the payment can be refunded again"),
                 new Scenario(
                         List.of(
-                                Map.of("do", "bounce", "ms", AT_ONCE_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
+                                Map.of("do", "return", "ms", AT_ONCE_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
                         "reply cut, and the money back at once",
                         "looked up, and never booked: failed"));
@@ -91,6 +91,6 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
     }
 
     boolean isReturn() {
-        return "bounce".equals(faults.getFirst().get("do"));
+        return "return".equals(faults.getFirst().get("do"));
     }
 }

@@ -94,7 +94,7 @@ final class StripeShop implements FaultyProvider, AutoCloseable {
             case "wrong_amount" -> stripe.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> stripe.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> stripe.hideRefunds(payment, 1);
-            case "bounce" -> stripe.beforeAnswering(payment, () -> in(time, () -> bounce(payment)));
+            case "return" -> stripe.beforeAnswering(payment, () -> in(time, () -> bounce(payment)));
             default -> throw new IllegalArgumentException("the stand-in does no " + fault.spec());
         }
     }

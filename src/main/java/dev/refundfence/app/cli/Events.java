@@ -87,7 +87,7 @@ final class Events implements Callable<Integer> {
         Cells.print(
                 out,
                 page.path("items"),
-                List.of("event_id", "type", "scope", "operation_key", "happened_at", "tries", "trouble"));
+                List.of("event_id", "type", "scope", "operation_key", "happened_at", "tries", "last_error"));
         if (!page.path("next_cursor").isNull()) {
             out.println("  … and more: --cursor " + page.path("next_cursor").asString(""));
         }

@@ -81,13 +81,13 @@ abstract class KeyCommand implements Callable<Integer> {
                     out,
                     "Calls",
                     response.path("attempts"),
-                    List.of("attempt", "kind", "claimed_at", "called_at", "heard", "ended_as"));
+                    List.of("attempt", "kind", "claimed_at", "called_at", "outcome", "ended_as"));
             Cells.section(
                     out,
                     "Evidence",
                     response.path("observations"),
                     List.of(
-                            "heard_at",
+                            "received_at",
                             "kind",
                             "attempt",
                             "outcome",

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             Reconcile.class,
             ProviderCommand.Pause.class,
             ProviderCommand.Resume.class,
-            ProviderCommand.Budget.class,
+            ProviderCommand.RateLimit.class,
             Unwedge.class,
             Verify.class,
             GenerateCompletion.class,

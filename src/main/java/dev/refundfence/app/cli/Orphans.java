@@ -47,7 +47,7 @@ final class Orphans implements Callable<Integer> {
                             "status_word",
                             "amount_minor",
                             "currency",
-                            "heard_at"));
+                            "received_at"));
             if (!page.path("next_cursor").isNull()) {
                 out.println("  … and more: --cursor " + page.path("next_cursor").asString(""));
             }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Base of {@code pause}, {@code resume} and {@code budget}. Each prints the provider's controls afterwards. */
+/** Base of {@code pause}, {@code resume} and {@code rate-limit}. Each prints the provider's controls afterwards. */
 abstract class ProviderCommand implements Callable<Integer> {
 
     @Spec
@@ -86,12 +86,12 @@ abstract class ProviderCommand implements Callable<Integer> {
     }
 
     @Command(
-            name = "budget",
+            name = "rate-limit",
             mixinStandardHelpOptions = true,
             description = "Sets or shows a provider's rate limit, shared by all instances.",
             footer =
                     "After an idle period, one second may see twice as many calls. Set half of the provider's hard limit.")
-    static final class Budget extends ProviderCommand {
+    static final class RateLimit extends ProviderCommand {
 
         @Parameters(
                 index = "1",

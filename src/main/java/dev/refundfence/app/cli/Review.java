@@ -246,7 +246,7 @@ final class Review implements Runnable {
                 out(),
                 "Claims",
                 details.path("claims"),
-                List.of("attempt", "kind", "claimed_at", "called_at", "heard", "ended_as"));
+                List.of("attempt", "kind", "claimed_at", "called_at", "outcome", "ended_as"));
         Cells.section(
                 out(),
                 "Evidence",

@@ -258,7 +258,7 @@ final class Batches {
                         orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())
                                 ? new Money(orphan.amountMinor(), orphan.currency())
                                 : null,
-                        orphan.heardAt()))
+                        orphan.receivedAt()))
                 .toList();
     }
 

@@ -126,7 +126,7 @@ record Summary(String known, String unknown, String next) {
         return story.refund().nextAction().equals(NextAction.RECONCILE.word())
                 || story.details().claims().stream()
                         .filter(claim -> claim.kind().equals("send") && claim.calledAt() != null)
-                        .anyMatch(claim -> !"not_sent".equals(claim.heard()) && !"declined".equals(claim.heard()))
+                        .anyMatch(claim -> !"not_sent".equals(claim.outcome()) && !"declined".equals(claim.outcome()))
                 || story.details().evidence().stream()
                         .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
     }

@@ -120,7 +120,7 @@ final class Timeline {
             add(
                     claim.endedAt(),
                     "warn",
-                    "not_sent".equals(claim.heard()) ? "The request did not get through" : "No answer came",
+                    "not_sent".equals(claim.outcome()) ? "The request did not get through" : "No answer came",
                     null);
         }
     }
@@ -155,7 +155,7 @@ final class Timeline {
         String payload = withPayload
                 ? seen.payload().substring(0, Math.min(seen.payload().length(), LONGEST_PAYLOAD))
                 : "";
-        events.add(new Event(seen.heardAt(), tone, source + Words.of("outcome", seen.outcome()), detail, payload));
+        events.add(new Event(seen.receivedAt(), tone, source + Words.of("outcome", seen.outcome()), detail, payload));
     }
 
     /** Money that left the same payment in another way. */

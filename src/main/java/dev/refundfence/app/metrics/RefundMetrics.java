@@ -53,7 +53,7 @@ class RefundMetrics implements MetricListener {
         startAtZero("refund.sweep.started");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
         startAtZero("refund.stale.attempts.blocked", "cause", "begin");
-        startAtZero("refund.stale.attempts.blocked", "cause", "receipt");
+        startAtZero("refund.stale.attempts.blocked", "cause", "call_result");
     }
 
     private void startAtZero(String name, String... tags) {
@@ -73,7 +73,7 @@ class RefundMetrics implements MetricListener {
                     count("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
-            case MetricEvent.LateReply late -> count("refund.stale.attempts.blocked", "cause", "receipt");
+            case MetricEvent.LateReply late -> count("refund.stale.attempts.blocked", "cause", "call_result");
             case MetricEvent.TakenOver taken -> count("refund.takeovers");
             case MetricEvent.Observed seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));

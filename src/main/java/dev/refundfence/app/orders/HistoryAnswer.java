@@ -20,7 +20,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             String kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String heard,
+            @Nullable String outcome,
             @Nullable Instant endedAt,
             @Nullable String endedAs) {}
 
@@ -34,7 +34,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
             @Nullable Long amountMinor,
             @Nullable String currency,
             boolean verified,
-            Instant heardAt) {}
+            Instant receivedAt) {}
 
     static HistoryAnswer of(RefundDetails details) {
         return new HistoryAnswer(
@@ -53,7 +53,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
                 claim.kind(),
                 claim.claimedAt(),
                 claim.calledAt(),
-                claim.heard(),
+                claim.outcome(),
                 claim.endedAt(),
                 claim.endedAs());
     }
@@ -68,6 +68,6 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
                 row.amountMinor(),
                 row.currency(),
                 row.verified(),
-                row.heardAt());
+                row.receivedAt());
     }
 }

@@ -42,7 +42,7 @@ class MainTest {
                 "events",
                 "pause",
                 "resume",
-                "budget",
+                "rate-limit",
                 "unwedge",
                 "verify",
                 "generate-completion"

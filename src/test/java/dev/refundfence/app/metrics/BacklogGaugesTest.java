@@ -140,7 +140,7 @@ class BacklogGaugesTest {
                 .sql("UPDATE outbox_events SET next_try_at = NULL, dead_at = UTC_TIMESTAMP(6)")
                 .update();
         scene.sql
-                .sql("INSERT INTO provider_switches (provider, sends_paused, changed_by, changed_at)"
+                .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('ledger', TRUE, 'ann', UTC_TIMESTAMP(6))")
                 .update();
         gauges.read();

@@ -73,7 +73,7 @@ class RefundMetricsTest {
         scene.heard(lost, NextAction.SEND, new Succeeded("pr-1"));
         scene.writes.write(lost);
 
-        assertThat(List.of(blocked("begin"), blocked("receipt"), blocked("write")))
+        assertThat(List.of(blocked("begin"), blocked("call_result"), blocked("write")))
                 .containsOnly(1.0);
         assertThat(scene.count("refund.calls.refused", "why", "superseded")).isEqualTo(1);
     }
@@ -89,7 +89,7 @@ class RefundMetricsTest {
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.writes.write(fence);
 
-        assertThat(List.of(blocked("begin"), blocked("receipt"), blocked("write")))
+        assertThat(List.of(blocked("begin"), blocked("call_result"), blocked("write")))
                 .containsOnly(0.0);
     }
 

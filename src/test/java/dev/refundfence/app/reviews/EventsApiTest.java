@@ -34,7 +34,7 @@ class EventsApiTest {
     private static List<String> dead(String key) {
         fixture.sql
                 .sql(
-                        "UPDATE outbox_events SET dead_at = UTC_TIMESTAMP(6), next_try_at = NULL, tries = 80, trouble = 'HTTP 500'"
+                        "UPDATE outbox_events SET dead_at = UTC_TIMESTAMP(6), next_try_at = NULL, tries = 80, last_error = 'HTTP 500'"
                                 + " WHERE job_id = ?")
                 .param(fixture.job(key))
                 .update();
@@ -71,7 +71,7 @@ class EventsApiTest {
                 .contains(
                         "\"operation_key\":\"" + key + "\"",
                         "\"type\":\"refund.accepted\"",
-                        "\"trouble\":\"HTTP 500\"");
+                        "\"last_error\":\"HTTP 500\"");
         assertThat(listed("?state=dead")).isEqualTo(dead);
         assertThat(listed("?limit=1&cursor=" + first.body().path("next_cursor").asString()))
                 .containsExactly(dead.getLast());

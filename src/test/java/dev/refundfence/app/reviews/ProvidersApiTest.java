@@ -99,7 +99,7 @@ class ProvidersApiTest {
     @Test
     void provider_that_is_not_configured_any_more_can_be_resumed() {
         fixture.sql
-                .sql("INSERT INTO provider_switches (provider, sends_paused, changed_by, changed_at)"
+                .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('old-bank', TRUE, 'ann', UTC_TIMESTAMP(6))")
                 .update();
         Response resumed = fixture.as("ann")

@@ -67,7 +67,7 @@ class StatementTest {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, job_id, outcome,
-                    provider_refund_id, status_word, payload, heard_at)
+                    provider_refund_id, status_word, payload, received_at)
                 SELECT provider, provider_account, 'lookup/early', 'lookup', TRUE, id, 'failed', 're_early', 'failed', '{}', created_at
                 FROM refund_jobs WHERE provider = 'cards' AND operation_key = 'early'""").update();
 

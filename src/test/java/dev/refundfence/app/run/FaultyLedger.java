@@ -51,7 +51,7 @@ record FaultyLedger(String scope, RestClient http) {
                         "wrong_amount",
                         "hide ms=5000",
                         "pend ms=3000",
-                        "bounce ms=5000",
+                        "return ms=5000",
                         "webhook_twice",
                         "webhook_late",
                         "cut_reply on=look_up",
@@ -83,7 +83,7 @@ record FaultyLedger(String scope, RestClient http) {
         }
     }
 
-    /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code bounce} for a booked one. */
+    /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code return} for a booked one. */
     void changeRefund(String operationKey, String turn) {
         call(HttpMethod.POST, "/turns", Map.of("scope", "refunds", "tx_id", keyOf(operationKey), "turn", turn));
     }

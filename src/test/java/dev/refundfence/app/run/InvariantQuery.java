@@ -51,11 +51,11 @@ record InvariantQuery(String invariant, String holds, String sql) {
             new InvariantQuery(
                     "I5",
                     "every reply is stored as exactly one observation",
-                    "SELECT CONCAT('job ', a.job_id, ' attempt ', a.attempt, ' heard ', a.heard, ' and has ',"
+                    "SELECT CONCAT('job ', a.job_id, ' attempt ', a.attempt, ' heard ', a.outcome, ' and has ',"
                             + " COUNT(o.id), ' observations') FROM refund_attempts a LEFT JOIN provider_observations o"
                             + " ON o.job_id = a.job_id AND o.attempt = a.attempt AND o.kind IN ('send', 'lookup')"
-                            + " WHERE a.called_at IS NOT NULL AND a.heard IN " + REPLIES
-                            + " GROUP BY a.job_id, a.attempt, a.heard HAVING COUNT(o.id) <> 1"),
+                            + " WHERE a.called_at IS NOT NULL AND a.outcome IN " + REPLIES
+                            + " GROUP BY a.job_id, a.attempt, a.outcome HAVING COUNT(o.id) <> 1"),
             new InvariantQuery(
                     "I6",
                     "a takeover never sends",
@@ -68,9 +68,9 @@ record InvariantQuery(String invariant, String holds, String sql) {
                     "SELECT CONCAT('job ', b.job_id, ' attempt ', b.attempt, ' sent again after attempt ', a.attempt)"
                             + " FROM refund_attempts a JOIN refund_attempts b ON b.job_id = a.job_id"
                             + " AND b.attempt > a.attempt AND b.kind = 'send' AND b.called_at IS NOT NULL"
-                            + " WHERE a.kind = 'send' AND a.called_at IS NOT NULL AND NOT (a.heard <=> 'not_sent')"
+                            + " WHERE a.kind = 'send' AND a.called_at IS NOT NULL AND NOT (a.outcome <=> 'not_sent')"
                             + " AND NOT EXISTS (SELECT 1 FROM refund_attempts c WHERE c.job_id = a.job_id"
-                            + " AND c.attempt BETWEEN a.attempt AND b.attempt AND c.heard = 'not_found')"),
+                            + " AND c.attempt BETWEEN a.attempt AND b.attempt AND c.outcome = 'not_found')"),
             new InvariantQuery(
                     "I7",
                     "no call begins before its claim or after the next one",

@@ -233,10 +233,10 @@ class LyingLedgerIT {
         asked("bounces", "cut_reply times=1");
         succeeds("bounces");
 
-        shop.ledger().changeRefund("bounces", "bounce");
+        shop.ledger().changeRefund("bounces", "return");
 
         shop.awaitState("bounces", "returned");
-        assertThat(shop.ledger().moved("bounces")).isEqualTo("BOUNCE 1 x 1500, REFUND 1 x 1500");
+        assertThat(shop.ledger().moved("bounces")).isEqualTo("REFUND 1 x 1500, RETURN 1 x 1500");
         assertThat(shop.booked("bounces")).isEqualTo("0, reserved 0");
         assertThat(shop.events("bounces")).endsWith("refund.succeeded", "refund.returned");
         assertThat(shop.attempts("bounces")).endsWith("verify failed");
@@ -247,7 +247,7 @@ class LyingLedgerIT {
     void a_payment_whose_refund_bounced_can_be_refunded_again_by_another_operation() {
         asked("bounced", "webhook_first");
         succeeds("bounced");
-        shop.ledger().changeRefund("bounced", "bounce");
+        shop.ledger().changeRefund("bounced", "return");
         shop.awaitState("bounced", "returned");
 
         assertThat(shop.refunds().request(RefundOrder.of(SCOPE, "again", "misled-bounced", AMOUNT, "TWD")))

@@ -40,12 +40,12 @@ final class ManyRefunds {
             INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, provider_refund_id, completed_at, returned_at)
             SELECT id, scope, payment_id, amount_minor, currency, provider_refund_id, closed_at, IF(state = 'returned', closed_at, NULL)
             @jobs AND state IN ('succeeded', 'returned')""", """
-            INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, heard, ended_at, ended_as, worker)
+            INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, outcome, ended_at, ended_as, worker)
             SELECT id, 1, LPAD(id, 36, '0'), 'send', created_at, created_at, 'succeeded', created_at, 'completed', 'worker' @jobs""", """
             INSERT INTO refund_transitions (job_id, attempt, to_state, cause, actor, at)
             SELECT id, 0, 'ready', 'accepted', 'caller shop', created_at @jobs""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, attempt, provider_key,
-                provider_refund_id, outcome, verified, payload, heard_at, bank_reference)
+                provider_refund_id, outcome, verified, payload, received_at, bank_reference)
             SELECT provider, provider_account, operation_key, 'send', id, 1, provider_key, provider_refund_id, 'succeeded', TRUE,
                 '{}', created_at, CONCAT('74', LPAD(id, 21, '0')) @jobs AND provider_refund_id IS NOT NULL""", """
             INSERT INTO review_resolutions (job_id, attempt, resolution, evidence, reason, proposed_by, proposed_at, approved_by,

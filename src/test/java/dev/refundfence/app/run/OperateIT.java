@@ -62,14 +62,14 @@ class OperateIT {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         int many = 40;
         shop.capture("pay-slow", many, "TWD");
-        assertThat(refunds("budget", "ledger", 4, "--reason", "their new limit"))
+        assertThat(refunds("rate-limit", "ledger", 4, "--reason", "their new limit"))
                 .containsPattern("calls_per_second +4")
                 .endsWith("exit 0");
         try {
             IntStream.range(0, many).forEach(i -> shop.refunds().request(order("slow-" + i, "pay-slow", 1)));
             IntStream.range(0, many).forEach(i -> shop.awaitState("slow-" + i, "succeeded"));
         } finally {
-            assertThat(refunds("budget", "ledger", 100, "--reason", "it was a mistake"))
+            assertThat(refunds("rate-limit", "ledger", 100, "--reason", "it was a mistake"))
                     .endsWith("exit 0");
         }
         // Nine seconds at this rate after the burst; without the limit, under two on an idle machine.

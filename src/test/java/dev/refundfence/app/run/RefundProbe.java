@@ -70,7 +70,7 @@ final class RefundProbe implements AutoCloseable {
             return owner.sql("SELECT j.state, (SELECT COUNT(*) FROM refund_transitions t WHERE t.job_id = j.id"
                             + " AND t.cause = 'taken_over'), (SELECT COUNT(*) FROM refund_attempts a"
                             + " JOIN provider_observations o ON o.job_id = a.job_id AND o.attempt = a.attempt"
-                            + " AND o.heard_at > a.ended_at WHERE a.job_id = j.id)"
+                            + " AND o.received_at > a.ended_at WHERE a.job_id = j.id)"
                             + " FROM refund_jobs j WHERE j.scope = ? AND j.operation_key = ?")
                     .params(scope, operationKey)
                     .query((row, n) -> new Status(row.getString(1), row.getInt(2), row.getInt(3)))

@@ -136,7 +136,7 @@ final class Shop implements AutoCloseable {
 
     /** Kind and outcome of each claim, oldest first. */
     List<String> attempts(String operationKey) {
-        return ours.sql("SELECT CONCAT(a.kind, ' ', a.heard) FROM refund_attempts a JOIN refund_jobs j ON j.id ="
+        return ours.sql("SELECT CONCAT(a.kind, ' ', a.outcome) FROM refund_attempts a JOIN refund_jobs j ON j.id ="
                         + " a.job_id WHERE j.scope = ? AND j.operation_key = ? ORDER BY a.attempt")
                 .params(scope, operationKey)
                 .query(String.class)
@@ -178,7 +178,7 @@ final class Shop implements AutoCloseable {
     }
 
     void allowSendsTo(String provider, boolean sends) {
-        updates.sql("INSERT INTO provider_switches (provider, sends_paused, pause_reason, changed_by, changed_at)"
+        updates.sql("INSERT INTO provider_controls (provider, sends_paused, pause_reason, changed_by, changed_at)"
                         + " VALUES (?, ?, 'the test says so', 'test', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE sends_paused = ?")
                 .params(provider, !sends, !sends)
@@ -302,9 +302,9 @@ final class Shop implements AutoCloseable {
     /** Takeovers and calls with an unknown result, each as {@code shop/r-1 attempt 2 send unknown, taken_over}. */
     List<String> irregularAttempts() {
         return ours.sql("SELECT CONCAT(j.scope, '/', j.operation_key, ' attempt ', a.attempt, ' ', a.kind, ' ',"
-                        + " COALESCE(a.heard, 'nothing'), ', ', a.ended_as) FROM refund_attempts a"
-                        + " JOIN refund_jobs j ON j.id = a.job_id WHERE a.ended_as = 'taken_over' OR a.heard = 'unknown'"
-                        + " OR (a.called_at IS NOT NULL AND a.heard IS NULL)")
+                        + " COALESCE(a.outcome, 'nothing'), ', ', a.ended_as) FROM refund_attempts a"
+                        + " JOIN refund_jobs j ON j.id = a.job_id WHERE a.ended_as = 'taken_over' OR a.outcome = 'unknown'"
+                        + " OR (a.called_at IS NOT NULL AND a.outcome IS NULL)")
                 .query(String.class)
                 .list();
     }
@@ -327,7 +327,7 @@ final class Shop implements AutoCloseable {
     /** The number of replies that were stored after their claim had ended. */
     long lateReplies() {
         return ours.sql("SELECT COUNT(*) FROM refund_attempts a JOIN provider_observations o ON o.job_id = a.job_id"
-                        + " AND o.attempt = a.attempt AND o.heard_at > a.ended_at")
+                        + " AND o.attempt = a.attempt AND o.received_at > a.ended_at")
                 .query(Long.class)
                 .single();
     }

@@ -16,7 +16,7 @@ enum LongRun {
     /** Also repeats the ordinary tests that use a database. */
     MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20"),
     MODEL(5, 22, "-Dscripts.count=200", "-Dstories.count=400"),
-    INSTANCES(6, 15, "-Dbudget.backlog=100"),
+    INSTANCES(6, 15, "-Drate-limit.backlog=100"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 
     private static final int EVERY_DAY = 0;

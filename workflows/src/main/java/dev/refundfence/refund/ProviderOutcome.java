@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** What one call says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
 public sealed interface ProviderOutcome {
 
-    /** The value in logs, metrics and the columns {@code heard} and {@code outcome}. */
+    /** The value in logs, metrics and the {@code outcome} columns. */
     default String word() {
         return switch (this) {
             case Succeeded s -> "succeeded";

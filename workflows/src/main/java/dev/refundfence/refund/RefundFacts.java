@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param action what the current claim is for
  * @param firstSentAt when the first send began; null if none has
  * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
- * @param switchedAt when sends to the provider were last paused or resumed; null if never
+ * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
  */
 public record RefundFacts(
         NextAction action,
         @Nullable Instant firstSentAt,
         List<Call> calls,
-        @Nullable Instant switchedAt) {
+        @Nullable Instant pauseChangedAt) {
 
     /** Takes a copy. */
     public RefundFacts {

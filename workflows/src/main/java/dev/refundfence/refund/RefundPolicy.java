@@ -176,7 +176,7 @@ public final class RefundPolicy {
 
     /** Restarts a time limit at the latest pause or resume, because nothing is sent during a pause. */
     private Instant restartedByPause(Instant since) {
-        Instant switched = facts.switchedAt();
+        Instant switched = facts.pauseChangedAt();
         return switched != null && switched.isAfter(since) ? switched : since;
     }
 

@@ -75,13 +75,13 @@ record CallHistory(List<Call> calls) {
         return facts(null);
     }
 
-    /** {@code switchedAt}: when a pause was over, for example. */
-    RefundFacts facts(@Nullable Instant switchedAt) {
+    /** {@code pauseChangedAt}: when a pause was over, for example. */
+    RefundFacts facts(@Nullable Instant pauseChangedAt) {
         Instant firstSentAt = calls.stream()
                 .filter(call -> call.kind() == SEND && call.calledAt() != null)
                 .map(Call::calledAt)
                 .findFirst()
                 .orElse(null);
-        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, switchedAt);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, pauseChangedAt);
     }
 }

@@ -2,8 +2,8 @@ package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 
 import dev.refundfence.sql.DuplicateKeyException;
 import java.sql.SQLException;
@@ -106,14 +106,14 @@ public final class DatabaseChecks {
     // may be empty.
     private static boolean countsMatchedRows(DSLContext sql) {
         String probe = "?" + UUID.randomUUID().toString().substring(0, 30);
-        sql.insertInto(PROVIDER_SWITCHES)
-                .set(PROVIDER_SWITCHES.PROVIDER, probe)
-                .set(PROVIDER_SWITCHES.CHANGED_BY, "start-up check")
-                .set(PROVIDER_SWITCHES.CHANGED_AT, DatabaseClock.NOW)
+        sql.insertInto(PROVIDER_CONTROLS)
+                .set(PROVIDER_CONTROLS.PROVIDER, probe)
+                .set(PROVIDER_CONTROLS.CHANGED_BY, "start-up check")
+                .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW)
                 .execute();
-        int rows = sql.update(PROVIDER_SWITCHES)
-                .set(PROVIDER_SWITCHES.CHANGED_BY, "start-up check")
-                .where(PROVIDER_SWITCHES.PROVIDER.eq(probe))
+        int rows = sql.update(PROVIDER_CONTROLS)
+                .set(PROVIDER_CONTROLS.CHANGED_BY, "start-up check")
+                .where(PROVIDER_CONTROLS.PROVIDER.eq(probe))
                 .execute();
         return rows == 1;
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt whose call got it; null if it is not a reply
  * @param outcome what it says
  * @param verified whether it is authentic and enough, by the contract, as proof
- * @param heardAt when it was stored, by the database's clock
+ * @param receivedAt when it was stored, by the database's clock
  */
 public record Observation(
-        long id, String kind, @Nullable Long attempt, ProviderOutcome outcome, boolean verified, Instant heardAt) {}
+        long id, String kind, @Nullable Long attempt, ProviderOutcome outcome, boolean verified, Instant receivedAt) {}

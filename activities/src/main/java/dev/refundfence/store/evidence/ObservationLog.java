@@ -39,7 +39,7 @@ public final class ObservationLog {
                 sql,
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
                         + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
-                        + "amount_minor, currency, bank_reference, payload, heard_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, "
+                        + "amount_minor, currency, bank_reference, payload, received_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, "
                         + "?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
                 source.provider(),
                 source.account(),
@@ -95,7 +95,7 @@ public final class ObservationLog {
                 .unionAll(DSL.select(OBSERVATION_MATCHES.OBSERVATION_ID)
                         .from(OBSERVATION_MATCHES)
                         .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)))
-                .asTable("heard");
+                .asTable("about");
         return PROVIDER_OBSERVATIONS.ID.in(
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }

@@ -123,7 +123,7 @@ public final class EvidenceInbox {
                 sql,
                 "INSERT IGNORE INTO provider_observations (provider, provider_account, dedup_key, provider_key,"
                         + " provider_refund_id, outcome, detail, status_word, amount_minor, currency, kind, verified,"
-                        + " payload, heard_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row)),
+                        + " payload, received_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row)),
                 values.toArray());
         for (int i = 0; i < stored; i++) {
             Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));

@@ -210,8 +210,8 @@ public final class FencedCalls {
         // By claim id, because after lost commits another claim may have the same attempt number.
         PlainSql.execute(
                 refund.sql,
-                "UPDATE refund_attempts SET heard = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
-                        + "called_at IS NOT NULL AND heard IS NULL",
+                "UPDATE refund_attempts SET outcome = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
+                        + "called_at IS NOT NULL AND outcome IS NULL",
                 outcome.word(),
                 OutcomeColumns.detail(outcome),
                 retryAfter,

@@ -239,7 +239,7 @@ public final class FencedWrites {
                     refund,
                     history.unread().keySet().stream()
                             .filter(observation -> observation.outcome().equals(ProviderEvent.CHANGED)
-                                    && observation.heardAt().isAfter(claimedAt))
+                                    && observation.receivedAt().isAfter(claimedAt))
                             .toList());
             refund.update();
         }

@@ -56,7 +56,7 @@ public final class LostCommits {
                         .andNotExists(DSL.selectOne()
                                 .from(REFUND_ATTEMPTS)
                                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
-                                .and(REFUND_ATTEMPTS.HEARD.eq(new ProviderOutcome.NotFound("").word()))
+                                .and(REFUND_ATTEMPTS.OUTCOME.eq(new ProviderOutcome.NotFound("").word()))
                                 .and(REFUND_ATTEMPTS.CALLED_AT.gt(DATABASE_IDENTITY.ADOPTED_AT))));
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.PROVIDER_BUDGETS;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.refund.ClaimAnswer;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Enforces each provider's rate limit on claims, across all instances. While the limit has room, the fast lane claims
  * at once. Otherwise the refund waits at the provider's gate, which has priority (docs/operating.md).
  *
- * <p>Each call moves {@code provider_budgets.paid_until} forward by the interval between two calls. The time by which
+ * <p>Each call moves {@code provider_rate_limits.paid_until} forward by the interval between two calls. The time by which
  * it lies in the future is called the debt. Thread-safe.
  */
 public final class RateLimitedClaims {
@@ -100,7 +100,7 @@ public final class RateLimitedClaims {
     private record Allotment(AtomicLong calls, long until) {}
 
     /**
-     * A locked row of {@code provider_budgets}. {@code debt} is negative while there is room; each call adds
+     * A locked row of {@code provider_rate_limits}. {@code debt} is negative while there is room; each call adds
      * {@code price}.
      */
     record Account(Instant now, Duration debt, Duration price) {
@@ -215,12 +215,12 @@ public final class RateLimitedClaims {
 
         /** Null while another instance has the lock. The statement never waits, so its clock is current. */
         private @Nullable Account lock(DSLContext sql) {
-            Field<BigDecimal> operatorRate = DSL.field(DSL.select(PROVIDER_SWITCHES.CALLS_PER_SECOND)
-                    .from(PROVIDER_SWITCHES)
-                    .where(PROVIDER_SWITCHES.PROVIDER.eq(provider)));
-            var row = sql.select(DatabaseClock.NOW, PROVIDER_BUDGETS.PAID_UNTIL, operatorRate)
-                    .from(PROVIDER_BUDGETS)
-                    .where(PROVIDER_BUDGETS.PROVIDER.eq(provider))
+            Field<BigDecimal> operatorRate = DSL.field(DSL.select(PROVIDER_CONTROLS.CALLS_PER_SECOND)
+                    .from(PROVIDER_CONTROLS)
+                    .where(PROVIDER_CONTROLS.PROVIDER.eq(provider)));
+            var row = sql.select(DatabaseClock.NOW, PROVIDER_RATE_LIMITS.PAID_UNTIL, operatorRate)
+                    .from(PROVIDER_RATE_LIMITS)
+                    .where(PROVIDER_RATE_LIMITS.PROVIDER.eq(provider))
                     .forUpdate()
                     .skipLocked()
                     .fetchOne();
@@ -229,21 +229,21 @@ public final class RateLimitedClaims {
                 return new Account(row.value1(), Duration.between(row.value1(), row.value2()), Duration.ofNanos((long)
                         Math.ceil(1e9 / rate)));
             }
-            if (sql.fetchExists(PROVIDER_BUDGETS, PROVIDER_BUDGETS.PROVIDER.eq(provider))) {
+            if (sql.fetchExists(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(provider))) {
                 return null;
             }
-            sql.insertInto(PROVIDER_BUDGETS)
-                    .set(PROVIDER_BUDGETS.PROVIDER, provider)
-                    .set(PROVIDER_BUDGETS.PAID_UNTIL, DatabaseClock.NOW)
+            sql.insertInto(PROVIDER_RATE_LIMITS)
+                    .set(PROVIDER_RATE_LIMITS.PROVIDER, provider)
+                    .set(PROVIDER_RATE_LIMITS.PAID_UNTIL, DatabaseClock.NOW)
                     .onDuplicateKeyIgnore()
                     .execute();
             return lock(sql);
         }
 
         private void setDebt(DSLContext sql, Account account, Duration debt) {
-            sql.update(PROVIDER_BUDGETS)
-                    .set(PROVIDER_BUDGETS.PAID_UNTIL, account.now().plus(debt))
-                    .where(PROVIDER_BUDGETS.PROVIDER.eq(provider))
+            sql.update(PROVIDER_RATE_LIMITS)
+                    .set(PROVIDER_RATE_LIMITS.PAID_UNTIL, account.now().plus(debt))
+                    .where(PROVIDER_RATE_LIMITS.PROVIDER.eq(provider))
                     .execute();
         }
     }

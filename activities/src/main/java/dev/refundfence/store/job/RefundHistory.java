@@ -62,11 +62,11 @@ public record RefundHistory(
                 p.outside_minor, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
-                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.heard, a.detail, a.retry_after_ms,
-                o.id, o.kind AS source, o.attempt AS heard_by, o.outcome, o.provider_refund_id, o.detail AS words,
-                o.verified, o.heard_at, u.since
+                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.detail, a.retry_after_ms,
+                o.id, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
+                o.verified, o.received_at, u.since
             FROM payments p
-            LEFT JOIN provider_switches s ON s.provider = p.provider
+            LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
             LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
@@ -132,7 +132,7 @@ public record RefundHistory(
                 kind.equals(NextAction.SEND.word()) ? NextAction.SEND : NextAction.RECONCILE,
                 row.getTimestamp("claimed_at").toInstant(),
                 timeOrNull(row, "called_at"),
-                row.getString("heard"));
+                row.getString("call_outcome"));
         return new Claim(
                 row.getString("claim_id"),
                 kind,
@@ -145,11 +145,11 @@ public record RefundHistory(
         return new Observation(
                 row.getLong("id"),
                 row.getString("source"),
-                row.getObject("heard_by", Long.class),
+                row.getObject("reply_to", Long.class),
                 OutcomeColumns.outcome(
                         row.getString("outcome"), row.getString("provider_refund_id"), row.getString("words")),
                 row.getBoolean("verified"),
-                row.getTimestamp("heard_at").toInstant());
+                row.getTimestamp("received_at").toInstant());
     }
 
     /** The observation with this id. It must have been stored before this history was read. */

@@ -1,8 +1,8 @@
 package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -150,7 +150,7 @@ public final class BacklogCounts {
                                     .filterWhere(
                                             REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
                             DSL.count(),
-                            DSL.count().filterWhere(REFUND_ATTEMPTS.HEARD.in("unknown", "not_sent")))
+                            DSL.count().filterWhere(REFUND_ATTEMPTS.OUTCOME.in("unknown", "not_sent")))
                     .from(REFUND_ATTEMPTS)
                     .straightJoin(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
@@ -230,9 +230,9 @@ public final class BacklogCounts {
     }
 
     private static Map<String, Boolean> paused(DSLContext sql) {
-        return sql.select(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED)
-                .from(PROVIDER_SWITCHES)
-                .fetchMap(PROVIDER_SWITCHES.PROVIDER, PROVIDER_SWITCHES.SENDS_PAUSED);
+        return sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED)
+                .from(PROVIDER_CONTROLS)
+                .fetchMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED);
     }
 
     // Only the newest, because explained orphans stay in the log for ever.

@@ -1,6 +1,6 @@
 package dev.refundfence.store.operations;
 
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
@@ -194,8 +194,8 @@ public final class OverdueRefunds {
     // Each condition is one index range. Paused sends are left out, and so are providers that were just paused or
     // resumed.
     private static Stream<Condition> queues(DSLContext sql, Duration after) {
-        List<String> paused = providers(sql, PROVIDER_SWITCHES.SENDS_PAUSED.isTrue());
-        List<String> justChanged = providers(sql, PROVIDER_SWITCHES.CHANGED_AT.gt(DatabaseClock.in(after.negated())));
+        List<String> paused = providers(sql, PROVIDER_CONTROLS.SENDS_PAUSED.isTrue());
+        List<String> justChanged = providers(sql, PROVIDER_CONTROLS.CHANGED_AT.gt(DatabaseClock.in(after.negated())));
         return BacklogCounts.providers(sql).stream()
                 .filter(provider -> !justChanged.contains(provider))
                 .flatMap(provider -> Stream.of(NextAction.values())
@@ -204,9 +204,9 @@ public final class OverdueRefunds {
     }
 
     private static List<String> providers(DSLContext sql, Condition switched) {
-        return sql.select(PROVIDER_SWITCHES.PROVIDER)
-                .from(PROVIDER_SWITCHES)
+        return sql.select(PROVIDER_CONTROLS.PROVIDER)
+                .from(PROVIDER_CONTROLS)
                 .where(switched)
-                .fetch(PROVIDER_SWITCHES.PROVIDER);
+                .fetch(PROVIDER_CONTROLS.PROVIDER);
     }
 }

@@ -1,9 +1,9 @@
 package dev.refundfence.store.operations;
 
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
 
-import dev.refundfence.schema.tables.records.ProviderSwitchesRecord;
+import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -79,7 +79,7 @@ public final class ProviderControls {
     }
 
     static ProviderControl change(DSLContext sql, String provider, Change change, By by) {
-        ProviderSwitchesRecord row = lock(sql, provider, by);
+        ProviderControlsRecord row = lock(sql, provider, by);
         return apply(sql, row, change, by);
     }
 
@@ -94,7 +94,7 @@ public final class ProviderControls {
 
     static TransactionResult<Boolean> pauseBecause(DSLContext sql, String reason, String provider) {
         By by = new By(Transitions.SYSTEM_ACTOR, reason);
-        ProviderSwitchesRecord row = lock(sql, provider, by);
+        ProviderControlsRecord row = lock(sql, provider, by);
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
@@ -103,20 +103,20 @@ public final class ProviderControls {
     }
 
     // The first change creates the row; later inserts change nothing.
-    private static ProviderSwitchesRecord lock(DSLContext sql, String provider, By by) {
-        var insert = sql.insertInto(PROVIDER_SWITCHES)
-                .set(PROVIDER_SWITCHES.PROVIDER, provider)
-                .set(PROVIDER_SWITCHES.CHANGED_BY, by.who())
-                .set(PROVIDER_SWITCHES.CHANGED_AT, DatabaseClock.NOW);
+    private static ProviderControlsRecord lock(DSLContext sql, String provider, By by) {
+        var insert = sql.insertInto(PROVIDER_CONTROLS)
+                .set(PROVIDER_CONTROLS.PROVIDER, provider)
+                .set(PROVIDER_CONTROLS.CHANGED_BY, by.who())
+                .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW);
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
-        return sql.selectFrom(PROVIDER_SWITCHES)
-                .where(PROVIDER_SWITCHES.PROVIDER.eq(provider))
+        return sql.selectFrom(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
                 .forUpdate()
                 .fetchSingle();
     }
 
-    private static ProviderControl apply(DSLContext sql, ProviderSwitchesRecord row, Change change, By by) {
+    private static ProviderControl apply(DSLContext sql, ProviderControlsRecord row, Change change, By by) {
         if (change.sendsPaused() != null) {
             row.setSendsPaused(change.sendsPaused());
             row.setPauseReason(change.sendsPaused() ? by.why() : null);
@@ -126,31 +126,31 @@ public final class ProviderControls {
         if (change.callsPerSecond() != null) {
             row.setCallsPerSecond(BigDecimal.valueOf(change.callsPerSecond()));
         }
-        sql.update(PROVIDER_SWITCHES)
-                .set(PROVIDER_SWITCHES.SENDS_PAUSED, row.getSendsPaused())
-                .set(PROVIDER_SWITCHES.PAUSE_REASON, row.getPauseReason())
-                .set(PROVIDER_SWITCHES.CALLS_PER_SECOND, row.getCallsPerSecond())
-                .set(PROVIDER_SWITCHES.CHANGED_BY, row.getChangedBy())
-                .set(PROVIDER_SWITCHES.CHANGED_AT, row.getChangedAt())
-                .where(PROVIDER_SWITCHES.PROVIDER.eq(row.getProvider()))
+        sql.update(PROVIDER_CONTROLS)
+                .set(PROVIDER_CONTROLS.SENDS_PAUSED, row.getSendsPaused())
+                .set(PROVIDER_CONTROLS.PAUSE_REASON, row.getPauseReason())
+                .set(PROVIDER_CONTROLS.CALLS_PER_SECOND, row.getCallsPerSecond())
+                .set(PROVIDER_CONTROLS.CHANGED_BY, row.getChangedBy())
+                .set(PROVIDER_CONTROLS.CHANGED_AT, row.getChangedAt())
+                .where(PROVIDER_CONTROLS.PROVIDER.eq(row.getProvider()))
                 .execute();
-        sql.insertInto(PROVIDER_SWITCH_CHANGES)
-                .set(PROVIDER_SWITCH_CHANGES.PROVIDER, row.getProvider())
-                .set(PROVIDER_SWITCH_CHANGES.SENDS_PAUSED, row.getSendsPaused())
-                .set(PROVIDER_SWITCH_CHANGES.CALLS_PER_SECOND, row.getCallsPerSecond())
-                .set(PROVIDER_SWITCH_CHANGES.CHANGED_BY, by.who())
-                .set(PROVIDER_SWITCH_CHANGES.REASON, by.why())
-                .set(PROVIDER_SWITCH_CHANGES.AT, DatabaseClock.NOW)
+        sql.insertInto(PROVIDER_CONTROL_CHANGES)
+                .set(PROVIDER_CONTROL_CHANGES.PROVIDER, row.getProvider())
+                .set(PROVIDER_CONTROL_CHANGES.SENDS_PAUSED, row.getSendsPaused())
+                .set(PROVIDER_CONTROL_CHANGES.CALLS_PER_SECOND, row.getCallsPerSecond())
+                .set(PROVIDER_CONTROL_CHANGES.CHANGED_BY, by.who())
+                .set(PROVIDER_CONTROL_CHANGES.REASON, by.why())
+                .set(PROVIDER_CONTROL_CHANGES.AT, DatabaseClock.NOW)
                 .execute();
         return read(sql, row.getProvider());
     }
 
     private static ProviderControl read(DSLContext sql, String provider) {
-        ProviderSwitchesRecord row = sql.fetchOne(PROVIDER_SWITCHES, PROVIDER_SWITCHES.PROVIDER.eq(provider));
+        ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
         return row == null ? ProviderControl.untouched(provider) : toControl(row);
     }
 
-    private static ProviderControl toControl(ProviderSwitchesRecord row) {
+    private static ProviderControl toControl(ProviderControlsRecord row) {
         @Nullable BigDecimal rate = row.getCallsPerSecond();
         return new ProviderControl(
                 row.getProvider(),

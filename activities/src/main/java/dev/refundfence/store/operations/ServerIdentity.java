@@ -2,7 +2,7 @@ package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.DATABASE_ID;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCHES;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
@@ -135,11 +135,11 @@ public final class ServerIdentity {
         // Refunds that became ready after the pages were read.
         int turned = LostCommits.lookUpBeforeSending(sql, DSL.noCondition());
         LostCommits.markClaimedSendsBegun(sql);
-        sql.select(PROVIDER_SWITCHES.PROVIDER)
-                .from(PROVIDER_SWITCHES)
-                .where(PROVIDER_SWITCHES.SENDS_PAUSED.isTrue())
-                .and(PROVIDER_SWITCHES.PAUSE_REASON.eq(LostCommits.DATABASE_CHANGED))
-                .fetch(PROVIDER_SWITCHES.PROVIDER)
+        sql.select(PROVIDER_CONTROLS.PROVIDER)
+                .from(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
+                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(LostCommits.DATABASE_CHANGED))
+                .fetch(PROVIDER_CONTROLS.PROVIDER)
                 .forEach(provider -> ProviderControls.change(sql, provider, new Change(false, null), by));
         sql.update(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.SERVER_UUID, name(sql))

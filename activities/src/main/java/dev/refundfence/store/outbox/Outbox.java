@@ -68,7 +68,7 @@ public final class Outbox {
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
-                    .setNull(OUTBOX_EVENTS.TROUBLE)
+                    .setNull(OUTBOX_EVENTS.LAST_ERROR)
                     .where(OUTBOX_EVENTS.EVENT_ID.eq(eventId))
                     .execute();
             return makeNextDue(sql, eventId);
@@ -79,7 +79,7 @@ public final class Outbox {
     public void later(Try failed, String error, Duration delay) {
         transactions.write(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
-                .set(OUTBOX_EVENTS.TROUBLE, error)
+                .set(OUTBOX_EVENTS.LAST_ERROR, error)
                 .where(isNewest(failed))
                 .execute());
     }
@@ -93,7 +93,7 @@ public final class Outbox {
             int given = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
-                    .set(OUTBOX_EVENTS.TROUBLE, error)
+                    .set(OUTBOX_EVENTS.LAST_ERROR, error)
                     .where(isNewest(failed))
                     .execute();
             return given == 0 ? 0 : makeNextDue(sql, failed.eventId());

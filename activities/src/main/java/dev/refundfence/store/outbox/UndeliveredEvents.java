@@ -40,7 +40,7 @@ public final class UndeliveredEvents {
      * @param operationKey the operation key of its refund; for outside money, the reference
      * @param happenedAt when the change was made
      * @param tries the number of tries since it was created or last redriven
-     * @param trouble why the last try failed; null if none did
+     * @param lastError why the last try failed; null if none did
      * @param nextTryAt when it is due; null if it is dead
      * @param deadAt when it was given up; null if it is still tried
      * @param redrivenBy the operator who last redrove it; null if never redriven, as are the next two
@@ -55,7 +55,7 @@ public final class UndeliveredEvents {
             String operationKey,
             Instant happenedAt,
             int tries,
-            @Nullable String trouble,
+            @Nullable String lastError,
             @Nullable Instant nextTryAt,
             @Nullable Instant deadAt,
             @Nullable String redrivenBy,
@@ -128,7 +128,7 @@ public final class UndeliveredEvents {
                         DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTSIDE_MONEY.REFERENCE),
                         OUTBOX_EVENTS.CREATED_AT,
                         OUTBOX_EVENTS.TRIES,
-                        OUTBOX_EVENTS.TROUBLE,
+                        OUTBOX_EVENTS.LAST_ERROR,
                         OUTBOX_EVENTS.NEXT_TRY_AT,
                         OUTBOX_EVENTS.DEAD_AT,
                         OUTBOX_EVENTS.REDRIVEN_BY,

@@ -51,7 +51,7 @@ public final class Disputes {
                 .set(DISPUTE_REPORTS.AMOUNT_MINOR, amount == null ? null : amount.minor())
                 .set(DISPUTE_REPORTS.CURRENCY, amount == null ? null : amount.currency())
                 .set(DISPUTE_REPORTS.REPORTED_AT, dispute.reportedAt())
-                .set(DISPUTE_REPORTS.HEARD_AT, DatabaseClock.NOW)
+                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
                 .execute();
         // Again, because a registration that began meanwhile may have missed this report.
         PaymentsRecord payment = lock(sql, at);
@@ -82,7 +82,7 @@ public final class Disputes {
         boolean open = disputes.stream().anyMatch(dispute -> is(dispute, Status.OPEN));
         Instant lostAt = disputes.stream()
                 .filter(dispute -> is(dispute, Status.LOST))
-                .map(DisputeReportsRecord::getHeardAt)
+                .map(DisputeReportsRecord::getReceivedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
         sql.update(PAYMENTS)

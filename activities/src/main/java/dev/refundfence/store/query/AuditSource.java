@@ -3,8 +3,8 @@ package dev.refundfence.store.query;
 import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.schema.Tables.HANDLED_RETURNS;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
@@ -12,7 +12,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
 import dev.refundfence.refund.Money;
-import dev.refundfence.schema.tables.ProviderSwitchChanges;
+import dev.refundfence.schema.tables.ProviderControlChanges;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.job.Transitions;
 import java.time.Instant;
@@ -58,17 +58,17 @@ record AuditSource(
             resolutions(
                     REVIEW_RESOLUTIONS.APPROVED_AT, REVIEW_RESOLUTIONS.APPROVED_BY, DSL.inline("approve_resolution")),
             new AuditSource(
-                    PROVIDER_SWITCH_CHANGES,
-                    PROVIDER_SWITCH_CHANGES.ID,
-                    PROVIDER_SWITCH_CHANGES.AT,
-                    PROVIDER_SWITCH_CHANGES.CHANGED_BY,
+                    PROVIDER_CONTROL_CHANGES,
+                    PROVIDER_CONTROL_CHANGES.ID,
+                    PROVIDER_CONTROL_CHANGES.AT,
+                    PROVIDER_CONTROL_CHANGES.CHANGED_BY,
                     controlChange(),
                     null,
                     joined(
-                            PROVIDER_SWITCH_CHANGES.PROVIDER,
+                            PROVIDER_CONTROL_CHANGES.PROVIDER,
                             DSL.field(
-                                    "CONCAT({0} + 0E0, ' calls a second')", PROVIDER_SWITCH_CHANGES.CALLS_PER_SECOND)),
-                    PROVIDER_SWITCH_CHANGES.REASON),
+                                    "CONCAT({0} + 0E0, ' calls a second')", PROVIDER_CONTROL_CHANGES.CALLS_PER_SECOND)),
+                    PROVIDER_CONTROL_CHANGES.REASON),
             new AuditSource(
                     DISMISSED_ORPHANS
                             .leftJoin(PROVIDER_OBSERVATIONS)
@@ -152,8 +152,8 @@ record AuditSource(
 
     /** A row has the controls after the change, so the provider's row before it shows what was changed. */
     private static Field<String> controlChange() {
-        ProviderSwitchChanges now = PROVIDER_SWITCH_CHANGES;
-        ProviderSwitchChanges earlier = PROVIDER_SWITCH_CHANGES.as("earlier");
+        ProviderControlChanges now = PROVIDER_CONTROL_CHANGES;
+        ProviderControlChanges earlier = PROVIDER_CONTROL_CHANGES.as("earlier");
         Condition before = earlier.PROVIDER.eq(now.PROVIDER).and(earlier.ID.lt(now.ID));
         Condition samePause =
                 now.SENDS_PAUSED.eq(DSL.coalesce(newest(earlier, earlier.SENDS_PAUSED, before), DSL.inline(false)));
@@ -164,7 +164,7 @@ record AuditSource(
                 .otherwise(DSL.inline("resume"));
     }
 
-    private static <T> Field<T> newest(ProviderSwitchChanges changes, Field<T> column, Condition which) {
+    private static <T> Field<T> newest(ProviderControlChanges changes, Field<T> column, Condition which) {
         return DSL.field(DSL.select(column)
                 .from(changes)
                 .where(which)
@@ -199,7 +199,7 @@ record AuditSource(
                 .from(table.leftJoin(REFUND_JOBS).on(refund == null ? DSL.falseCondition() : refund))
                 .where(at.isNotNull())
                 // The application pauses providers too.
-                .and(table.equals(PROVIDER_SWITCH_CHANGES) ? who.ne(Transitions.SYSTEM_ACTOR) : DSL.noCondition())
+                .and(table.equals(PROVIDER_CONTROL_CHANGES) ? who.ne(Transitions.SYSTEM_ACTOR) : DSL.noCondition())
                 .and(RefundSearch.within(at, filter.from(), filter.until()))
                 .and(RefundSearch.equalIfGiven(who, filter.operator()))
                 .and(RefundSearch.equalIfGiven(action, filter.action()))

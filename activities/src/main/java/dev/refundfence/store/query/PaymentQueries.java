@@ -43,7 +43,7 @@ public final class PaymentQueries {
 
     /** {@code status}: open, won or lost. {@code amount} is null if the provider did not name it. */
     public record DisputeReport(
-            String disputeId, String status, @Nullable Money amount, Instant heardAt) {}
+            String disputeId, String status, @Nullable Money amount, Instant receivedAt) {}
 
     /** Null if this caller has no such payment. */
     public @Nullable Details details(String scope, String paymentId) {
@@ -74,12 +74,12 @@ public final class PaymentQueries {
                 .where(DISPUTE_REPORTS.PROVIDER.eq(payment.getProvider()))
                 .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.getProviderAccount()))
                 .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.getProviderPaymentId()))
-                .orderBy(DISPUTE_REPORTS.HEARD_AT.desc())
+                .orderBy(DISPUTE_REPORTS.RECEIVED_AT.desc())
                 .limit(MOST_ROWS)
                 .fetch(row -> new DisputeReport(
                         row.getDisputeId(),
                         row.getStatus(),
                         row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
-                        row.getHeardAt()));
+                        row.getReceivedAt()));
     }
 }

@@ -71,7 +71,7 @@ public record RefundDetails(
             String kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String heard,
+            @Nullable String outcome,
             @Nullable Instant endedAt,
             @Nullable String endedAs,
             String worker) {}
@@ -89,7 +89,7 @@ public record RefundDetails(
             @Nullable String currency,
             boolean verified,
             boolean unread,
-            Instant heardAt,
+            Instant receivedAt,
             String payload) {}
 
     /** A row of {@code refund_transitions}. */

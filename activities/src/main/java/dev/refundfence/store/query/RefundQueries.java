@@ -257,7 +257,7 @@ public final class RefundQueries {
                         REFUND_ATTEMPTS.KIND,
                         REFUND_ATTEMPTS.CLAIMED_AT,
                         REFUND_ATTEMPTS.CALLED_AT,
-                        REFUND_ATTEMPTS.HEARD,
+                        REFUND_ATTEMPTS.OUTCOME,
                         REFUND_ATTEMPTS.ENDED_AT,
                         REFUND_ATTEMPTS.ENDED_AS,
                         REFUND_ATTEMPTS.WORKER)
@@ -284,7 +284,7 @@ public final class RefundQueries {
                                 .from(UNREAD_EVIDENCE)
                                 .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId))
                                 .and(UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))),
-                        PROVIDER_OBSERVATIONS.HEARD_AT,
+                        PROVIDER_OBSERVATIONS.RECEIVED_AT,
                         DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
                 .from(PROVIDER_OBSERVATIONS)
                 .where(ObservationLog.isAbout(jobId))

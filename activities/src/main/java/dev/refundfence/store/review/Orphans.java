@@ -63,7 +63,7 @@ public final class Orphans {
      * @param statusWord the provider's status; null if none
      * @param amountMinor what it says was refunded, in minor units; null if it does not say
      * @param currency of that amount; null with it
-     * @param heardAt when it was stored
+     * @param receivedAt when it was stored
      * @param payload truncated to {@link Reviews#LONGEST_PAYLOAD} characters
      */
     public record Orphan(
@@ -76,7 +76,7 @@ public final class Orphans {
             @Nullable String statusWord,
             @Nullable Long amountMinor,
             @Nullable String currency,
-            Instant heardAt,
+            Instant receivedAt,
             String payload) {}
 
     static List<Orphan> page(DSLContext sql, long after, int limit) {
@@ -90,7 +90,7 @@ public final class Orphans {
                         PROVIDER_OBSERVATIONS.STATUS_WORD,
                         PROVIDER_OBSERVATIONS.AMOUNT_MINOR,
                         PROVIDER_OBSERVATIONS.CURRENCY,
-                        PROVIDER_OBSERVATIONS.HEARD_AT,
+                        PROVIDER_OBSERVATIONS.RECEIVED_AT,
                         DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, Reviews.LONGEST_PAYLOAD))
                 .from(PROVIDER_OBSERVATIONS)
                 .where(IS_OPEN)

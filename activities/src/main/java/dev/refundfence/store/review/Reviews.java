@@ -70,7 +70,7 @@ public final class Reviews {
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(REFUND_JOBS.ID))
                     .and(PROVIDER_OBSERVATIONS.OUTCOME.in(EvidenceRule.PAYOUTS))
-                    .and(PROVIDER_OBSERVATIONS.HEARD_AT.gt(seenUntil())));
+                    .and(PROVIDER_OBSERVATIONS.RECEIVED_AT.gt(seenUntil())));
 
     /** Selects refunds with a transfer that is neither approved nor dismissed, except those that are listed as reviews anyway. */
     public static final Condition HAS_UNAPPROVED_TRANSFER =

@@ -9,8 +9,6 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.StatementRefusedException;
 import dev.refundfence.store.StoreFixture;
 import java.util.List;
-import org.flywaydb.core.Flyway;
-import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +44,8 @@ class SchemaTest {
                 "UPDATE settlement_lines SET amount_minor = 1",
                 "DELETE FROM settlement_lines",
                 "DELETE FROM settlement_explanations",
-                "UPDATE provider_switch_changes SET changed_by = 'me'",
-                "DELETE FROM provider_switch_changes",
+                "UPDATE provider_control_changes SET changed_by = 'me'",
+                "DELETE FROM provider_control_changes",
                 "DELETE FROM refund_jobs",
                 "DELETE FROM payments",
                 "UPDATE payment_refunds SET amount_minor = 1",

@@ -43,7 +43,7 @@ class CallResultTest {
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.Stored.SEEN_BEFORE);
-        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("succeeded");
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("succeeded");
         var row = store.transactions.read(
                 sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
         assertThat(row.getVerified()).isTrue();
@@ -78,7 +78,7 @@ class CallResultTest {
         assertThat(store.calls.store(success(store.rows.key(restored), StoreFixture.foreign(other))))
                 .isEqualTo(FencedCalls.Stored.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
-        assertThat(store.rows.attempt(other).getHeard()).isNull();
+        assertThat(store.rows.attempt(other).getOutcome()).isNull();
         assertThat(store.rows.job(restored).getNextAction()).isEqualTo("reconcile");
         assertThat(store.writes.write(store.claimed(restored)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
@@ -96,7 +96,7 @@ class CallResultTest {
     void call_results_of_two_claims_with_the_same_attempt_are_both_kept() {
         Fence fence = store.sending();
         store.answered(StoreFixture.foreign(fence), SEND, new NotSent("rate_limited"));
-        assertThat(store.rows.attempt(fence).getHeard()).isNull();
+        assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
     }
 

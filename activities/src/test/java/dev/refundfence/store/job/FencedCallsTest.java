@@ -206,11 +206,11 @@ class FencedCallsTest {
     void only_a_begun_call_has_an_outcome_and_the_first_one_stays() {
         Fence fence = store.held();
         store.endedWithoutReply(fence, new NotSent("refused"));
-        assertThat(store.rows.attempt(fence).getHeard()).isNull();
+        assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         store.begin(fence, NextAction.SEND);
         store.endedWithoutReply(fence, new Unknown("timeout"));
         store.endedWithoutReply(fence, new NotSent("refused"));
-        assertThat(store.rows.attempt(fence).getHeard()).isEqualTo("unknown");
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
     }
 
     @Test

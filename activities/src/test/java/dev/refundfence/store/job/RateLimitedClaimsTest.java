@@ -3,7 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.refund.ClaimAnswer.Result.BUSY;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.refund.ClaimAnswer.Result.NEEDS_GATE;
-import static dev.refundfence.schema.Tables.PROVIDER_BUDGETS;
+import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.ClaimAnswer;
@@ -49,7 +49,7 @@ class RateLimitedClaimsTest {
     void resetRateLimit() {
         paidUntil("-1 DAY");
         store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR");
-        store.rows.execute("UPDATE provider_switches SET calls_per_second = NULL");
+        store.rows.execute("UPDATE provider_controls SET calls_per_second = NULL");
     }
 
     @Test
@@ -66,7 +66,7 @@ class RateLimitedClaimsTest {
 
     @Test
     void instances_that_open_the_account_at_the_same_time_share_its_first_call() {
-        store.asOwner("DELETE FROM provider_budgets");
+        store.asOwner("DELETE FROM provider_rate_limits");
         List<ClaimAnswer.Result> answers = Together.run(Stream.generate(store::accepted)
                 .limit(8)
                 .map(job -> Together.call(() -> fast(instance(ONE_CALL), job)))
@@ -207,13 +207,14 @@ class RateLimitedClaimsTest {
     /** {@code fromNow}: as in INTERVAL. */
     private static void paidUntil(String fromNow) {
         String time = "UTC_TIMESTAMP(6) + INTERVAL " + fromNow;
-        store.rows.execute("INSERT INTO provider_budgets VALUES ('ledger', " + time
+        store.rows.execute("INSERT INTO provider_rate_limits VALUES ('ledger', " + time
                 + ") ON DUPLICATE KEY UPDATE paid_until = " + time);
     }
 
     private static Instant paidUntil() {
         return store.transactions
-                .read(sql -> sql.fetchSingle(PROVIDER_BUDGETS, PROVIDER_BUDGETS.PROVIDER.eq(StoreFixture.LEDGER)))
+                .read(sql ->
+                        sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(StoreFixture.LEDGER)))
                 .getPaidUntil();
     }
 }

@@ -131,7 +131,7 @@ final class ScriptedRefund {
                 row.getCalledAt() != null,
                 Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
                         ? CallOutcome.THROTTLED
-                        : heard(row.getHeard()),
+                        : heard(row.getOutcome()),
                 Objects.requireNonNullElse(row.getEndedAs(), ""));
     }
 

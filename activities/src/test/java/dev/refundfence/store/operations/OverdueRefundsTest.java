@@ -44,7 +44,7 @@ class OverdueRefundsTest {
         store.rows.execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 DAY, lease_until ="
                 + " CASE WHEN claim_id IS NOT NULL THEN UTC_TIMESTAMP(6) + INTERVAL 1 DAY END");
         store.rows.execute(
-                "UPDATE provider_switches SET sends_paused = FALSE, changed_at = UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
+                "UPDATE provider_controls SET sends_paused = FALSE, changed_at = UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
     }
 
     private List<RefundKey> swept(int limit) {
@@ -120,9 +120,9 @@ class OverdueRefundsTest {
         store.rows.pauseSends("maintenance");
         assertThat(swept(10)).isEmpty();
         store.rows.resumeSends();
-        store.rows.execute("UPDATE provider_switches SET changed_at = UTC_TIMESTAMP(6) - INTERVAL 10 SECOND");
+        store.rows.execute("UPDATE provider_controls SET changed_at = UTC_TIMESTAMP(6) - INTERVAL 10 SECOND");
         assertThat(swept(10)).isEmpty();
-        store.rows.execute("UPDATE provider_switches SET changed_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE");
+        store.rows.execute("UPDATE provider_controls SET changed_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE");
         assertThat(swept(10)).containsExactly(key(send));
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.store.operations;
 
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.schema.Tables.PROVIDER_SWITCH_CHANGES;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -51,7 +51,7 @@ class ProviderControlsTest {
 
     @AfterEach
     void allIsAsBefore() {
-        store.rows.execute("UPDATE provider_switches SET sends_paused = FALSE, pause_reason = NULL");
+        store.rows.execute("UPDATE provider_controls SET sends_paused = FALSE, pause_reason = NULL");
         store.rows.execute("UPDATE database_identity SET adopted_at = NULL"
                 + (DatabaseServer.shared().isMariaDb() ? "" : ", server_uuid = @@server_uuid"));
     }
@@ -82,9 +82,9 @@ class ProviderControlsTest {
     }
 
     private static List<String> changes(String provider) {
-        return store.transactions.read(sql -> sql.selectFrom(PROVIDER_SWITCH_CHANGES)
-                .where(PROVIDER_SWITCH_CHANGES.PROVIDER.eq(provider))
-                .orderBy(PROVIDER_SWITCH_CHANGES.ID)
+        return store.transactions.read(sql -> sql.selectFrom(PROVIDER_CONTROL_CHANGES)
+                .where(PROVIDER_CONTROL_CHANGES.PROVIDER.eq(provider))
+                .orderBy(PROVIDER_CONTROL_CHANGES.ID)
                 .fetch(row -> row.getChangedBy() + ": " + row.getReason()));
     }
 
@@ -93,9 +93,9 @@ class ProviderControlsTest {
         long job = store.accepted();
         switches.change(StoreFixture.LEDGER, PAUSE, ADA);
         assertThat(store.claim(job).refund().dueIn()).isEqualTo(Claims.PAUSE_RETRY);
-        store.rows.execute("UPDATE provider_switches SET changed_at = changed_at - INTERVAL 10 MINUTE");
+        store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 10 MINUTE");
         assertThat(store.claim(job).refund().dueIn()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
-        store.rows.execute("UPDATE provider_switches SET changed_at = changed_at - INTERVAL 1 DAY");
+        store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 1 DAY");
         assertThat(store.claim(job).refund().dueIn()).isEqualTo(Duration.ofHours(1));
     }
 

@@ -51,7 +51,7 @@ class SweepCostTest {
 
     /** 4,096 each: at the gate, behind a pause, and for a look-up that is due next month. */
     private static void othersWait(long like) {
-        store.rows.execute("INSERT INTO provider_switches (provider, sends_paused, changed_by, changed_at)"
+        store.rows.execute("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                 + " VALUES ('paused', TRUE, 'a test', UTC_TIMESTAMP(6) - INTERVAL 1 DAY)");
         store.rows.execute(
                 "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"

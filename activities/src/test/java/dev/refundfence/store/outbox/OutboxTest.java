@@ -136,7 +136,7 @@ class OutboxTest {
         UndeliveredEvents desk = new UndeliveredEvents(store.transactions);
         assertThat(desk.dead(null, 10))
                 .singleElement()
-                .satisfies(dead -> assertThat(dead.trouble()).isEqualTo("HTTP 500"));
+                .satisfies(dead -> assertThat(dead.lastError()).isEqualTo("HTTP 500"));
         assertThat(desk.redrive(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
                 .isEqualTo(1);
         assertThat(desk.redrive(List.of(accepted.id()), "ann", "it is back")).isZero();

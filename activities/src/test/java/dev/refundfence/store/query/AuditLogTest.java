@@ -65,7 +65,7 @@ class AuditLogTest {
     private static void dismissOrphans() {
         store.rows.execute(
                 "INSERT INTO provider_observations (id, provider, provider_account, dedup_key, kind,"
-                        + " provider_refund_id, outcome, verified, payload, heard_at) SELECT n, 'ledger', 'default', n, 'event',"
+                        + " provider_refund_id, outcome, verified, payload, received_at) SELECT n, 'ledger', 'default', n, 'event',"
                         + " CONCAT('re_', n), 'unknown', FALSE, '', UTC_TIMESTAMP() FROM (SELECT 9000001 AS n UNION SELECT 9000002) two");
         new Reviews(store.transactions).dismissOrphans(List.of(9_000_001L, 9_000_002L), "cy", "by hand");
     }

@@ -59,7 +59,7 @@ class RefundSearchTest {
                 FROM refund_jobs""");
         store.rows.execute("""
                 INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
-                    verified, payload, heard_at, bank_reference)
+                    verified, payload, received_at, bank_reference)
                 VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
     }
 

@@ -65,7 +65,7 @@ record LateScene(
         /** A concurrent claim with another id. */
         CLAIM_OTHER,
         BEGIN,
-        BOUNCE,
+        RETURN,
         CONFIRMED,
         UNCONFIRMED,
         OBSERVE,
@@ -75,11 +75,11 @@ record LateScene(
         private static final Map<Step, Set<Step>> NEVER_MEETS = Map.of(
                 CLAIM, Set.of(CONFIRMED),
                 BEGIN, Set.of(CLAIM_OTHER),
-                BOUNCE, Set.of(CONFIRMED, RESOLVE, CLAIM_OTHER),
-                CONFIRMED, Set.of(BOUNCE, UNCONFIRMED, CLAIM_OTHER),
+                RETURN, Set.of(CONFIRMED, RESOLVE, CLAIM_OTHER),
+                CONFIRMED, Set.of(RETURN, UNCONFIRMED, CLAIM_OTHER),
                 UNCONFIRMED, Set.of(CONFIRMED, CLAIM_OTHER),
                 OBSERVE, Set.of(OBSERVE, CLAIM_OTHER),
-                RESOLVE, Set.of(BOUNCE, CLAIM_OTHER));
+                RESOLVE, Set.of(RETURN, CLAIM_OTHER));
 
         static Step of(String words) {
             return valueOf(words.toUpperCase(Locale.ROOT).replace(' ', '_'));
@@ -155,7 +155,7 @@ record LateScene(
             case CLAIM -> store.claim(closed.jobId(), asking);
             case CLAIM_OTHER -> store.claim(closed.jobId(), UUID.randomUUID());
             case BEGIN -> store.begin(claim, NextAction.RECONCILE);
-            case BOUNCE -> store.write(claim, new VerifyDecision.Returned("account_closed"));
+            case RETURN -> store.write(claim, new VerifyDecision.Returned("account_closed"));
             case CONFIRMED -> store.write(claim, new VerifyDecision.Confirmed());
             case UNCONFIRMED -> store.write(claim, new VerifyDecision.Unconfirmed(Duration.ofHours(1)));
             case OBSERVE -> observe();

@@ -65,7 +65,7 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
     RefundAttemptsRecord unheard(RaceManner manner) {
         return newest(
                 claims.stream()
-                        .filter(claim -> claim.getCalledAt() != null && claim.getHeard() == null)
+                        .filter(claim -> claim.getCalledAt() != null && claim.getOutcome() == null)
                         .toList(),
                 manner);
     }

@@ -21,7 +21,7 @@ enum FaultKind {
     WEBHOOK_TWICE(Moment.EXECUTION, null),
     WEBHOOK_LATE(Moment.EXECUTION, null),
     WEBHOOK_NEVER(Moment.EXECUTION, null),
-    BOUNCE(Moment.EXECUTED, null),
+    RETURN(Moment.EXECUTED, null),
     FORGET_KEY(Moment.EXECUTED, null);
 
     /** The point in a request at which a fault is injected. */
@@ -97,7 +97,7 @@ enum FaultKind {
     /** Whether {@code ms} is required. */
     boolean needsMs() {
         return switch (this) {
-            case DELAY_BEFORE, DELAY_AFTER, BOUNCE -> true;
+            case DELAY_BEFORE, DELAY_AFTER, RETURN -> true;
             default -> false;
         };
     }

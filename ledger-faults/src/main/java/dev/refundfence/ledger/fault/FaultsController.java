@@ -79,9 +79,9 @@ class FaultsController implements WebMvcConfigurer {
         Changed changed = switch (body.turn()) {
             case "ok" -> book.finish(refund, Ending.OK);
             case "failed" -> book.finish(refund, Ending.FAILED);
-            case "bounce" -> book.returnRefund(refund);
+            case "return" -> book.returnRefund(refund);
             default ->
-                throw new ProblemException(RequestProblem.BODY_INVALID, "the field turn must be ok, failed or bounce");
+                throw new ProblemException(RequestProblem.BODY_INVALID, "the field turn must be ok, failed or return");
         };
         return switch (changed) {
             case Changed.Made made -> new Turned(true, made.answer());
@@ -97,7 +97,7 @@ class FaultsController implements WebMvcConfigurer {
      *
      * @param scope its client
      * @param txId its key
-     * @param turn {@code ok} or {@code failed} for one that is pending, {@code bounce} for one that is booked
+     * @param turn {@code ok} or {@code failed} for one that is pending, {@code return} for one that is booked
      */
     record TurnBody(String scope, String txId, String turn) {}
 }

@@ -92,7 +92,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 later.after(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
         plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
             switch (fault.kind()) {
-                case BOUNCE -> later.after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                case RETURN -> later.after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
                 case FORGET_KEY -> forgotten.forget(refund.refund(), fault.written().ms);
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind());
             }

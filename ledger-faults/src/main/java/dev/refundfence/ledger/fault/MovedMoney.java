@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Profile({"dev", "test"})
 class MovedMoney {
 
-    private static final String BOUNCE = "BOUNCE";
+    private static final String RETURN = "RETURN";
     private static final Condition RETURNED = WALLET_TX.STATUS.eq(Status.RETURNED.name());
     private static final Condition DONE = WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
     private static final Field<Long> AMOUNT = DSL.when(
@@ -38,7 +38,7 @@ class MovedMoney {
     /**
      * Movements of one currency in one direction.
      *
-     * @param op {@code DEBIT}, {@code REFUND} or {@code BOUNCE}
+     * @param op {@code DEBIT}, {@code REFUND} or {@code RETURN}
      * @param sumMinor minor units of {@code currency}
      */
     record Total(String currency, String op, long count, long sumMinor) {}
@@ -59,7 +59,7 @@ class MovedMoney {
         var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, AMOUNT.as("amount"))
                 .from(WALLET_TX)
                 .where(there)
-                .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(BOUNCE), WALLET_TX.AMOUNT_MINOR)
+                .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(RETURN), WALLET_TX.AMOUNT_MINOR)
                         .from(WALLET_TX)
                         .where(RETURNED)
                         .and(meant))

@@ -68,7 +68,7 @@ record FaultClient(Caller caller) {
             long count = item.path("count").asLong();
             switch (item.path("op").asString()) {
                 case "REFUND" -> moved = count + "/" + item.path("sum_minor").asLong();
-                case "BOUNCE" -> back = " -" + count;
+                case "RETURN" -> back = " -" + count;
                 default -> {}
             }
         }

@@ -75,7 +75,7 @@ class LongWorkTest {
 
     @Test
     void bounce_takes_the_money_back_after_it_was_told_as_booked_and_both_ways_are_counted() {
-        client.plan("{'do':'bounce','for_key':'" + client.caller().scope() + "','ms':1}");
+        client.plan("{'do':'return','for_key':'" + client.caller().scope() + "','ms':1}");
         String key = client.caller().scope();
         assertThat(client.refund(key).text("status")).isEqualTo("OK");
         awaitStatus(key, "RETURNED");

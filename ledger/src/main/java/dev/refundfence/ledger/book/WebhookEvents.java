@@ -95,7 +95,7 @@ public final class WebhookEvents {
     public void later(DueEvent event, String error, Duration delay) {
         transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                 .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(delay))
-                .set(WEBHOOK_EVENTS.TROUBLE, error)
+                .set(WEBHOOK_EVENTS.LAST_ERROR, error)
                 .where(isCurrentTry(event))
                 .execute());
     }
@@ -142,7 +142,7 @@ public final class WebhookEvents {
         transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                 .set(WEBHOOK_EVENTS.NEXT_TRY_AT, (LocalDateTime) null)
                 .set(WEBHOOK_EVENTS.DELIVERED_AT, deliveredAt)
-                .set(WEBHOOK_EVENTS.TROUBLE, error)
+                .set(WEBHOOK_EVENTS.LAST_ERROR, error)
                 .where(which)
                 .execute());
     }

@@ -20,7 +20,7 @@ record EventRows(TestLedger ledger, String scope) {
         change("created_at = created_at - INTERVAL " + days + " DAY WHERE TRUE");
     }
 
-    /** Each as "state tries trouble". */
+    /** Each as "state tries last_error". */
     List<String> states() throws SQLException {
         List<String> states = new ArrayList<>();
         try (Connection session = ledger.session();
@@ -28,7 +28,7 @@ record EventRows(TestLedger ledger, String scope) {
                 ResultSet rows = statement.executeQuery(
                         "SELECT CASE WHEN delivered_at IS NOT NULL THEN 'delivered' WHEN next_try_at IS NULL THEN 'dead'"
                                 + " WHEN next_try_at > UTC_TIMESTAMP(6) THEN 'put off' ELSE 'due' END, tries,"
-                                + " COALESCE(trouble, '-') FROM webhook_events WHERE scope = '" + scope + "'")) {
+                                + " COALESCE(last_error, '-') FROM webhook_events WHERE scope = '" + scope + "'")) {
             while (rows.next()) {
                 states.add(rows.getString(1) + " " + rows.getInt(2) + " " + rows.getString(3));
             }

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("service")
 @Tag("long")
 @Tag("instances")
-class BudgetIT {
+class RateLimitIT {
 
-    private static final int BACKLOG = Integer.getInteger("budget.backlog", 2_000);
+    private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 2_000);
     private static final int BUDGET = 20;
     private static final int CALLERS = 8;
 

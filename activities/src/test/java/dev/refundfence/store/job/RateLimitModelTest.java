@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@link RateLimitedClaims.Account}. Temporal's gate is a token bucket that holds a second's worth. A call leaves as
  * soon as it is claimed.
  */
-class BudgetModelTest {
+class RateLimitModelTest {
     private static final int SECOND = 1_000;
     private static final int SECONDS = 60;
 
