@@ -29,7 +29,6 @@ CREATE TABLE refund_jobs (
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
     reason             VARCHAR(500) NULL,
-    priority           INT          NOT NULL,
     metadata           JSON         NULL,
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The operator who asked for it; null if its caller did.

@@ -68,7 +68,7 @@ class OrderServiceStepsTest {
     }
 
     private static RefundOrder order(String key, String paymentId, long amountMinor) {
-        return new RefundOrder("shop", key, paymentId, amountMinor, "EUR", "broken", 1, null);
+        return new RefundOrder("shop", key, paymentId, amountMinor, "EUR", "broken", null);
     }
 
     @Test
@@ -144,8 +144,7 @@ class OrderServiceStepsTest {
     @Test
     void an_order_whose_text_cannot_be_decrypted_is_refused() {
         payments.register(payment("garbled", "ledger", 5000));
-        assertThat(steps.accept(
-                        new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, null, null, "AAAA")))
+        assertThat(steps.accept(new RefundOrder("shop", "garbled-1", "garbled", 600, "EUR", null, null, null, "AAAA")))
                 .extracting("code")
                 .isEqualTo(RefusalCode.SIGNATURE_INVALID);
     }

@@ -17,32 +17,32 @@ public enum Archetype {
             "a key that replays every answer",
             key(Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER)
                     .with(soon(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE))
-                    .with(terms(false, Duration.ZERO))),
+                    .with(terms(false))),
     STORES_NO_REFUSALS(
             "a key that does not store refusals",
             key(Duration.ofHours(24), Resend.REPLAYS_ACCEPTED)
                     .with(soon(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE))
-                    .with(terms(false, Duration.ZERO))),
+                    .with(terms(false))),
     EXECUTES_FAILED_AGAIN(
             "a key under which a failed refund is executed again",
             key(Duration.ofDays(365), Resend.EXECUTES_FAILED_AGAIN)
                     .with(soon(Way.MERCHANT_REFERENCE, Way.LIST_BY_PAYMENT))
-                    .with(terms(false, Duration.ZERO))),
+                    .with(terms(false))),
     SHORT_KEY_LIFE(
             "a short key life",
             key(Duration.ofHours(2), Resend.REPLAYS_ACCEPTED)
                     .with(soon(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
-                    .with(terms(false, Duration.ZERO))),
+                    .with(terms(false))),
     LISTS_ONLY_AND_LATE(
             "look-up by list only, and late; the key's life is not published",
             key(Duration.ZERO, Resend.REPLAYS_ACCEPTED)
                     .with(LookupPromise.by(Way.LIST_BY_PAYMENT))
-                    .with(terms(false, Duration.ZERO))),
+                    .with(terms(false))),
     WEBHOOK_ONLY(
             "reports results by webhook only",
-            key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true, Duration.ZERO))),
+            key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
     NEITHER_KEY_NOR_LOOK_UP("neither key nor look-up", ProviderContract.SILENT),
-    RETURNS("refunds may be returned", REPLAYS_EVERY_ANSWER.contract.with(terms(false, Duration.ofDays(30))));
+    RETURNS("refunds may be returned", REPLAYS_EVERY_ANSWER.contract);
 
     private final String description;
 
@@ -70,7 +70,7 @@ public enum Archetype {
         return new LookupPromise(List.of(ways), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 3);
     }
 
-    private static Terms terms(boolean webhookIsProof, Duration mayReturnFor) {
-        return new Terms(webhookIsProof, mayReturnFor, true, Map.of());
+    private static Terms terms(boolean webhookIsProof) {
+        return new Terms(webhookIsProof, true, Map.of());
     }
 }

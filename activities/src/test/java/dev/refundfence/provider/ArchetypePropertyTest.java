@@ -52,7 +52,7 @@ class ArchetypePropertyTest {
         System.out.println(kind + ": refunds by seed " + seed);
         Random random = new Random(seed);
         for (int refund = 0; refund < refunds; refund++) {
-            Walk walk = new Walk(kind.contract(), random);
+            Walk walk = new Walk(kind, random);
             try {
                 walk.toTheEnd();
             } catch (AssertionError broken) {
@@ -71,10 +71,10 @@ class ArchetypePropertyTest {
         final List<Observation> heard = new ArrayList<>();
         Instant now = Instant.EPOCH;
 
-        Walk(ProviderContract contract, Random random) {
-            this.contract = contract;
+        Walk(Archetype kind, Random random) {
+            this.contract = kind.contract();
             this.random = random;
-            this.provider = new RandomProvider(contract, random);
+            this.provider = new RandomProvider(kind, random);
         }
 
         void toTheEnd() {

@@ -125,7 +125,6 @@ final class ContractsPage {
                 "calls-per-second",
                 String.format(Locale.ROOT, "%.0f", contract.wire().callsPerSecond()));
         all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
-        all.put("may-bounce-for", Durations.time(contract.terms().mayReturnFor()));
         all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.terms().exponents()));
         return all;

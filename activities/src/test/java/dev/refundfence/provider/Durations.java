@@ -1,6 +1,5 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.refund.ProviderContract.Terms;
 import java.time.Duration;
 
 /** Formats a duration as in the configuration: {@code 1d}, {@code 1m 30s}. */
@@ -9,9 +8,6 @@ final class Durations {
     private Durations() {}
 
     static String time(Duration time) {
-        if (time.equals(Terms.FOR_EVER)) {
-            return "no end is known";
-        }
         StringBuilder text = new StringBuilder();
         append(text, time.toDays(), "d");
         append(text, time.toHoursPart(), "h");

@@ -40,6 +40,7 @@ final class RandomProvider {
     private static final Duration SOON = Duration.ofMinutes(20);
 
     private final ProviderContract contract;
+    private final boolean returnsRefunds;
     private final Random random;
     private final List<Instant> onTheWay = new ArrayList<>();
     private final List<Made> made = new ArrayList<>();
@@ -47,8 +48,9 @@ final class RandomProvider {
     private @Nullable Instant keyKnownSince;
     private @Nullable ProviderOutcome stored;
 
-    RandomProvider(ProviderContract contract, Random random) {
-        this.contract = contract;
+    RandomProvider(Archetype kind, Random random) {
+        this.contract = kind.contract();
+        this.returnsRefunds = kind == Archetype.RETURNS;
         this.random = random;
     }
 
@@ -151,10 +153,9 @@ final class RandomProvider {
         }
         Instant ends = random.nextBoolean() ? now : now.plus(within(Duration.ofDays(2)));
         boolean succeeds = random.nextInt(4) > 0;
-        Duration returnWindow = contract.terms().mayReturnFor();
         // Soon, or nobody would be looking any more.
-        boolean returns = succeeds && returnWindow.isPositive() && random.nextInt(3) == 0;
-        Instant back = returns ? ends.plus(within(returnWindow.compareTo(SOON) < 0 ? returnWindow : SOON)) : null;
+        boolean returns = succeeds && returnsRefunds && random.nextInt(3) == 0;
+        Instant back = returns ? ends.plus(within(SOON)) : null;
         Made refund = new Made("re_" + (made.size() + 1), now, ends, succeeds, back);
         made.add(refund);
         return status(refund, now);

@@ -73,7 +73,7 @@ public final class StoreFixture implements AutoCloseable {
             new TimeLimits(
                     Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
-            new Terms(false, Terms.FOR_EVER, true, Map.of("TWD", 0)));
+            new Terms(false, true, Map.of("TWD", 0)));
 
     /** So long that a slow machine refuses no call. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);

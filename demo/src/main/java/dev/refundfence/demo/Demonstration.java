@@ -94,7 +94,6 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                         paid.capturedMinor(),
                         paid.currency(),
                         "arrived damaged",
-                        null,
                         null))
                 .toList();
         submit(orders, () -> {});

@@ -52,7 +52,6 @@ final class ShopFiles {
                         line.whole("amount_minor"),
                         line.text("currency"),
                         line.text("reason"),
-                        null,
                         null))
                 .toList();
     }

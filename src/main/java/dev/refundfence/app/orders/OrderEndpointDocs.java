@@ -95,7 +95,7 @@ final class OrderEndpointDocs {
             new EndpointDoc(
                     "RefundsController.ask",
                     "Request a refund; safe to repeat with the same Idempotency-Key",
-                    new RefundsController.RefundBody("pay-1001", 1500, "TWD", "damaged on arrival", null, null),
+                    new RefundsController.RefundBody("pay-1001", 1500, "TWD", "damaged on arrival", null),
                     true,
                     REFUND,
                     Map.of("200", "Already accepted", "201", "Accepted"),
@@ -107,6 +107,7 @@ final class OrderEndpointDocs {
                             OrderProblem.AMOUNT_INVALID,
                             OrderProblem.PAYMENT_DISPUTED,
                             OrderProblem.EXCEEDS_REFUNDABLE,
+                            OrderProblem.BALANCE_UNDECIDED,
                             OrderProblem.DAILY_LIMIT_EXCEEDED)),
             new EndpointDoc(
                     "RefundsController.show",

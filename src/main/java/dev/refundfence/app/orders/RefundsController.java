@@ -50,7 +50,6 @@ class RefundsController {
             long amountMinor,
             String currency,
             @Nullable String reason,
-            @Nullable Integer priority,
             @Nullable Map<String, String> metadata) {}
 
     @PostMapping
@@ -106,7 +105,6 @@ class RefundsController {
                 body.amountMinor(),
                 body.currency(),
                 body.reason(),
-                body.priority(),
                 body.metadata());
     }
 

@@ -171,7 +171,6 @@ public final class ApprovalService {
                 line.amountMinor(),
                 line.currency(),
                 line.reason(),
-                null,
                 null);
     }
 

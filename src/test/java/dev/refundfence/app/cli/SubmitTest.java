@@ -112,7 +112,7 @@ class SubmitTest {
                 .containsPattern("accepted +- +10")
                 .endsWith("exit 0");
         Path json = Files.writeString(home.resolve("refunds.ndjson"), """
-                {"operation_key": "r-1", "payment_id": "batch-pay-1", "amount_minor": 5, "currency": "TWD", "priority": 1}
+                {"operation_key": "r-1", "payment_id": "batch-pay-1", "amount_minor": 5, "currency": "TWD", "metadata": {"order": "7"}}
 
                 {"operation_key": "r-2", "payment_id": "batch-pay-1", "amount_minor": 5, "currency": "TWD"}
                 """);

@@ -66,7 +66,7 @@ class IntakeTest {
         shop.refund(name, pay, 60);
 
         String chatty = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"reason\":\"late\","
-                + "\"priority\":1,\"metadata\":{\"order\":\"7\"}}";
+                + "\"metadata\":{\"order\":\"7\"}}";
 
         assertThat(shop.post("/v1/refunds", name, chatty).brief()).isEqualTo("200 ready");
     }

@@ -78,7 +78,7 @@ class DeskFindIT {
     }
 
     private static RefundOrder order(int number, long minor, String currency, String reason) {
-        return new RefundOrder(SCOPE, "return-" + number, "order-" + number, minor, currency, reason, null, null);
+        return new RefundOrder(SCOPE, "return-" + number, "order-" + number, minor, currency, reason, null);
     }
 
     private static void reportReference(String key, String reference) {

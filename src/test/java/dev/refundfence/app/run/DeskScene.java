@@ -62,7 +62,7 @@ final class DeskScene implements AutoCloseable {
                 new Money(amount.minor() * 2, amount.currency()));
         assertThat(shop.refunds()
                         .request(new RefundOrder(
-                                scope, key, "pay-" + key, amount.minor(), amount.currency(), reason, null, null)))
+                                scope, key, "pay-" + key, amount.minor(), amount.currency(), reason, null)))
                 .isEqualTo(new Acceptance.Accepted());
     }
 

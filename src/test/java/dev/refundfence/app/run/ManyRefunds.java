@@ -15,7 +15,7 @@ final class ManyRefunds {
 
     private static final String JOBS = """
             INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
-                amount_minor, currency, reason, priority, state, next_action, attempt, next_run_at, first_sent_at,
+                amount_minor, currency, reason, state, next_action, attempt, next_run_at, first_sent_at,
                 provider_refund_id, review_reason, failure_code, hold, approval_required, created_at, updated_at, closed_at)
             WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 249),
                 numbers AS (SELECT @low + a.i * 250 + b.i AS n FROM few a, few b WHERE @low + a.i * 250 + b.i <= @high),
@@ -24,7 +24,7 @@ final class ManyRefunds {
             SELECT n, IF(n % 10 = 0, 'kiosk', 'shop'), CONCAT('return-', name), REPEAT('0', 64), CONCAT('order-', name),
                 IF(n % 4 = 0, 'stripe', 'ledger'), 'default', CONCAT('k', LPAD(n, 31, '0')),
                 IF(n % 23 = 0, 1999, 100 + n * 7919 % 30011), ELT(1 + n % 7, 'EUR', 'EUR', 'EUR', 'EUR', 'USD', 'GBP', 'JPY'),
-                'the parcel came back', 3,
+                'the parcel came back',
                 CASE WHEN kind BETWEEN 1 AND 10 THEN 'failed' WHEN kind IN (11, 12) THEN 'manual_review'
                     WHEN kind IN (13, 14) THEN 'ready' WHEN kind = 15 THEN 'returned' ELSE 'succeeded' END,
                 IF(kind = 14, 'reconcile', 'send'), 1, IF(kind = 14, @now + INTERVAL 1 DAY, NULL), IF(kind = 13, NULL, at),

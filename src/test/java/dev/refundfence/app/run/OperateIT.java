@@ -58,7 +58,7 @@ class OperateIT {
     }
 
     @Test
-    void budget_holds_at_once_for_what_waits() {
+    void rate_limit_holds_at_once_for_what_waits() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         int many = 40;
         shop.capture("pay-slow", many, "TWD");

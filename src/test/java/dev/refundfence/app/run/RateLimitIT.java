@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RateLimitIT {
 
     private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 2_000);
-    private static final int BUDGET = 20;
+    private static final int LIMIT = 20;
     private static final int CALLERS = 8;
 
     @TempDir
@@ -45,7 +45,7 @@ class RateLimitIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + BUDGET),
+                StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + LIMIT),
                 DatabaseStart::migrate);
         shop = Shop.at(stack, stack.client().scope());
         instances = List.of(stack.application(), stack.addApplication());
@@ -99,25 +99,25 @@ class RateLimitIT {
     }
 
     @Test
-    void backlog_that_is_let_go_reaches_the_ledger_at_its_budget_and_no_faster() {
+    void backlog_that_is_let_go_reaches_the_ledger_at_its_rate_limit_and_no_faster() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         backlog("many", BACKLOG);
         shop.awaitIdle();
 
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         Map<Long, Long> seconds = ledger.secondsByCalls();
-        System.out.printf("%d refunds, a budget of %d calls a second, two instances%n", BACKLOG, BUDGET);
+        System.out.printf("%d refunds, a rate limit of %d calls a second, two instances%n", BACKLOG, LIMIT);
         System.out.println("calls that arrived within a second: in how many seconds");
         seconds.forEach((calls, times) -> System.out.printf("%6d: %5d%n", calls, times));
         System.out.printf("most in any sliding second: %d%n", ledger.mostInOneSecond());
         assertThat(shop.count("succeeded")).isEqualTo(BACKLOG);
         assertThat(ledger.mostInOneSecond())
-                .as("the budget, and a burst of one second's worth")
-                .isLessThanOrEqualTo(2 * BUDGET);
+                .as("the rate limit, and a burst of one second's worth")
+                .isLessThanOrEqualTo(2 * LIMIT);
     }
 
     @Test
-    void fast_lanes_and_gates_of_two_instances_share_one_budget() {
+    void fast_lanes_and_gates_of_two_instances_share_one_rate_limit() {
         assumeFalse(stack.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         shop.capture("pay-lanes", BACKLOG, "TWD");
         ask("lanes", BACKLOG);
@@ -131,10 +131,10 @@ class RateLimitIT {
                 .count();
         long most = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema())).mostInOneSecond();
         System.out.printf(
-                "%d of %d through the gate; most in any sliding second: %d, of a budget of %d%n",
-                throughGate, BACKLOG, most, BUDGET);
+                "%d of %d through the gate; most in any sliding second: %d, of a rate limit of %d%n",
+                throughGate, BACKLOG, most, LIMIT);
         assertThat(shop.count("succeeded")).isEqualTo(BACKLOG);
         assertThat(throughGate).as("both lanes were used").isBetween(1L, BACKLOG - 1L);
-        assertThat(most).isLessThanOrEqualTo(2 * BUDGET);
+        assertThat(most).isLessThanOrEqualTo(2 * LIMIT);
     }
 }

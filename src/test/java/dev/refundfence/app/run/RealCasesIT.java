@@ -139,7 +139,7 @@ class RealCasesIT {
         takes("text", "eur");
         SHOP.refunds()
                 .request(new RefundOrder(
-                        SCOPE, "by-client", "text", 100, "EUR", "for Miller", null, Map.of("name", "Miller")));
+                        SCOPE, "by-client", "text", 100, "EUR", "for Miller", Map.of("name", "Miller")));
         caller.post(
                 "/v1/refunds",
                 "by-http",

@@ -34,8 +34,8 @@ public final class SeededBooks implements AutoCloseable {
         connection = DriverManager.getConnection(url, schema.user(), schema.password());
         jobs = connection.prepareStatement("INSERT INTO refund_jobs (scope, operation_key, payment_id, provider,"
                 + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, review_reason,"
-                + " created_at, updated_at, closed_at, request_hash, priority, next_action)"
-                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 3, 'reconcile')");
+                + " created_at, updated_at, closed_at, request_hash, next_action)"
+                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
         payments = connection.prepareStatement("INSERT INTO payments (scope, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
     }

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param lookup how a refund can be looked up
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param wire HTTP time-outs and the rate limit
- * @param terms webhooks, returns and amounts
+ * @param terms webhooks and amounts
  */
 public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
 
@@ -34,7 +34,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
                     Duration.ofDays(14),
                     Duration.ofDays(1)),
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
-            new Terms(false, Terms.FOR_EVER, false, Map.of()));
+            new Terms(false, false, Map.of()));
 
     /** A copy with this key promise. */
     public ProviderContract with(KeyPromise promised) {
@@ -236,23 +236,17 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     }
 
     /**
-     * The provider's terms for webhooks, returns and amounts.
+     * The provider's terms for webhooks and amounts.
      *
      * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
-     * @param mayReturnFor how long after a success the money may still come back; for documentation only, since a reported return is always looked up
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
      */
-    public record Terms(
-            boolean webhookIsProof, Duration mayReturnFor, boolean partial, Map<String, Integer> exponents) {
+    public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
 
-        /** For a provider that does not say when a success is final. */
-        public static final Duration FOR_EVER = ContractValidation.LONGEST;
-
-        /** Copies the map. Refuses a negative time, an unknown currency and an exponent out of range. */
+        /** Copies the map. Refuses an unknown currency and an exponent out of range. */
         public Terms {
             exponents = Map.copyOf(exponents);
-            ContractValidation.notNegative("may-bounce-for", mayReturnFor);
             exponents.forEach(ContractValidation::exponent);
         }
     }

@@ -18,13 +18,12 @@ public record RefundRequest(RefundKey key, String paymentId, Money amount, Extra
      * The fields that a repeated request may change without a conflict.
      *
      * @param reason the caller's free text; null if none
-     * @param priority 1 (first) to 5 (last)
      * @param metadata the caller's own labels; may be empty
      */
-    public record Extras(@Nullable String reason, int priority, Map<String, String> metadata) {
+    public record Extras(@Nullable String reason, Map<String, String> metadata) {
 
         /** The defaults. */
-        public static final Extras NONE = new Extras(null, 3, Map.of());
+        public static final Extras NONE = new Extras(null, Map.of());
 
         /** Takes a copy. */
         public Extras {

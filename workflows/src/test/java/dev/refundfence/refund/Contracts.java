@@ -27,7 +27,7 @@ final class Contracts {
     static final TimeLimits TIME_LIMITS = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
     static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
 
-    static final Terms TERMS = new Terms(false, Duration.ZERO, true, Map.of());
+    static final Terms TERMS = new Terms(false, true, Map.of());
 
     /** Accepted requests are replayed for a day; two not-founds five minutes apart confirm absence. */
     static final ProviderContract USUAL = resending(Resend.REPLAYS_ACCEPTED);

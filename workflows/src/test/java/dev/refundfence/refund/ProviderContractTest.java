@@ -55,7 +55,6 @@ class ProviderContractTest {
                 new Wrong("unknown-for", () -> new TimeLimits(OK, POLLING, OK, NEGATIVE)),
                 new Wrong("connect-timeout", () -> new Wire(Duration.ZERO, OK, 1)),
                 new Wrong("read-timeout", () -> new Wire(OK, Duration.ZERO, 1)),
-                new Wrong("may-bounce-for", () -> new Terms(false, NEGATIVE, true, Map.of())),
                 new Wrong("exponents", () -> withExponents(Map.of("euro", 2))),
                 new Wrong("exponents.EUR", () -> withExponents(Map.of("EUR", 5))),
                 new Wrong("exponents.EUR", () -> withExponents(Map.of("EUR", -1))));
@@ -102,7 +101,7 @@ class ProviderContractTest {
         assertThat(ProviderContract.SILENT.resendWindow()).isZero();
         assertThat(ProviderContract.SILENT.lookup().findsWithoutId()).isFalse();
         assertThat(ProviderContract.SILENT.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));
-        assertThat(ProviderContract.SILENT.terms()).isEqualTo(new Terms(false, Terms.FOR_EVER, false, Map.of()));
+        assertThat(ProviderContract.SILENT.terms()).isEqualTo(new Terms(false, false, Map.of()));
     }
 
     @Test
@@ -121,6 +120,6 @@ class ProviderContractTest {
     }
 
     private static Terms withExponents(Map<String, Integer> exponents) {
-        return new Terms(false, OK, true, exponents);
+        return new Terms(false, true, exponents);
     }
 }

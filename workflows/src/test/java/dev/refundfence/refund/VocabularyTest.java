@@ -98,8 +98,8 @@ class VocabularyTest {
     }
 
     @Test
-    void reason_priority_and_metadata_are_no_part_of_the_meaning() {
-        var extras = new RefundRequest.Extras("broken", 1, Map.of("ticket", "7"));
+    void reason_and_metadata_are_no_part_of_the_meaning() {
+        var extras = new RefundRequest.Extras("broken", Map.of("ticket", "7"));
 
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }

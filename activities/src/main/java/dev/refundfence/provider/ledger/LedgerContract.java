@@ -55,7 +55,7 @@ public final class LedgerContract {
 
     // Webhooks are signed, but only hints, because a look-up is cheap. A booked refund may be returned at any time.
     // Amounts follow ISO 4217.
-    private static final Terms TERMS = new Terms(false, Terms.FOR_EVER, true, Map.of());
+    private static final Terms TERMS = new Terms(false, true, Map.of());
 
     private LedgerContract() {}
 

@@ -44,7 +44,7 @@ public final class StripeContract {
 
     // Webhooks arrive late, twice and in any order, so they are hints. A refund may be returned, with no documented
     // deadline.
-    private static final Terms TERMS = new Terms(false, Terms.FOR_EVER, true, StripeAmounts.COARSER_THAN_ISO);
+    private static final Terms TERMS = new Terms(false, true, StripeAmounts.COARSER_THAN_ISO);
 
     private StripeContract() {}
 

@@ -231,7 +231,6 @@ public final class RefundIntake {
         row.setAmountMinor(request.amount().minor());
         row.setCurrency(request.amount().currency());
         row.setReason(request.extras().reason());
-        row.setPriority(request.extras().priority());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setProvider(valid.payment().getProvider());
         row.setProviderAccount(valid.payment().getProviderAccount());

@@ -22,9 +22,6 @@ sealed interface RequestValidation {
     /** Longest reason, in characters; as long as its column. */
     int REASON_LENGTH = 500;
 
-    /** Lowest priority; 1 is the highest. */
-    int LAST_PRIORITY = 5;
-
     /** Checks in the documented order and reports the first fault. */
     static RequestValidation of(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
@@ -63,9 +60,6 @@ sealed interface RequestValidation {
         String reason = extras.reason();
         if (reason != null && reason.length() > REASON_LENGTH) {
             return "reason must have at most " + REASON_LENGTH + " characters, not " + reason.length();
-        }
-        if (extras.priority() < 1 || extras.priority() > LAST_PRIORITY) {
-            return "priority must be from 1 (first) to " + LAST_PRIORITY + " (last), not " + extras.priority();
         }
         return null;
     }

@@ -136,7 +136,7 @@ class RefundIntakeTest {
 
     @Test
     void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
-        Terms wholeOnly = new Terms(false, Terms.FOR_EVER, false, Map.of());
+        Terms wholeOnly = new Terms(false, false, Map.of());
         RefundIntake strict = new RefundIntake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");
         Refused part = (Refused) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
@@ -228,7 +228,7 @@ class RefundIntakeTest {
 
     private static RefundRequest with(RefundRequest request, String reason, String colour) {
         return new RefundRequest(
-                request.key(), request.paymentId(), request.amount(), new Extras(reason, 3, Map.of("colour", colour)));
+                request.key(), request.paymentId(), request.amount(), new Extras(reason, Map.of("colour", colour)));
     }
 
     private static Money eur(long minor) {

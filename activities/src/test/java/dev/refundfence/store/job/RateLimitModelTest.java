@@ -33,7 +33,7 @@ class RateLimitModelTest {
             mostCalls = Math.max(mostCalls, run.total());
         }
         System.out.printf(
-                "budget: %d a second allowed, %d in the worst second, at most %.2f a second over %d s%n",
+                "rate limit: %d a second allowed, %d in the worst second, at most %.2f a second over %d s%n",
                 rate, worstSecond, (double) mostCalls / SECONDS, SECONDS);
 
         // Two allotments that were drawn before the second, one at its end, and the rounding to whole calls.

@@ -55,10 +55,10 @@ class SweepCostTest {
                 + " VALUES ('paused', TRUE, 'a test', UTC_TIMESTAMP(6) - INTERVAL 1 DAY)");
         store.rows.execute(
                 "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"
-                        + " provider_key, amount_minor, currency, priority, state, next_action, next_run_at, created_at, updated_at)"
+                        + " provider_key, amount_minor, currency, state, next_action, next_run_at, created_at, updated_at)"
                         + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 64)"
                         + " SELECT scope, UUID(), request_hash, payment_id, other.provider, provider_account, UUID(), amount_minor,"
-                        + " currency, priority, state, next, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at"
+                        + " currency, state, next, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at"
                         + " FROM refund_jobs, number, number more, (SELECT 'busy' AS provider, 'send' AS next, -1 AS due"
                         + " UNION SELECT 'paused', 'send', -1 UNION SELECT 'ledger', 'reconcile', 720) other WHERE id = "
                         + like);

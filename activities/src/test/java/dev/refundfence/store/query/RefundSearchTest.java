@@ -38,13 +38,13 @@ class RefundSearchTest {
         search = new RefundSearch(store.transactions);
         store.rows.execute("""
                 INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account,
-                    provider_key, amount_minor, currency, priority, state, next_action, provider_refund_id, created_at,
+                    provider_key, amount_minor, currency, state, next_action, provider_refund_id, created_at,
                     updated_at, closed_at)
                 WITH RECURSIVE hundred (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM hundred WHERE i < 109),
                     numbers AS (SELECT a.i * 110 + b.i + 1 AS n FROM hundred a, hundred b)
                 SELECT n + n DIV 50, IF(n % 7 = 0, 'kiosk', 'shop'), CONCAT('r-', n), '', CONCAT('pay-', n % 20),
                     IF(n % 20 < 10, 'ledger', 'stripe'), 'default', CONCAT('key', n), IF(n % 11 = 0, 1500, 200000 + n),
-                    ELT(1 + n % 3, 'EUR', 'JPY', 'KWD'), 3, IF(n % 10 = 0, 'failed', 'succeeded'), 'send', CONCAT('re_', n),
+                    ELT(1 + n % 3, 'EUR', 'JPY', 'KWD'), IF(n % 10 = 0, 'failed', 'succeeded'), 'send', CONCAT('re_', n),
                     TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n - IF(n % 3 = 0, 20, 0) MINUTE, '2026-03-01', '2026-03-01'
                 FROM numbers""");
         store.rows.execute("""

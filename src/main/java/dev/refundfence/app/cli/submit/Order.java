@@ -41,7 +41,6 @@ sealed interface Order {
             long amountMinor,
             String currency,
             @Nullable String reason,
-            @Nullable Integer priority,
             @Nullable Map<String, String> metadata)
             implements Order {
 
@@ -52,7 +51,6 @@ sealed interface Order {
                     row.whole("amount_minor"),
                     row.text("currency"),
                     row.optional("reason"),
-                    null,
                     null);
         }
 
@@ -61,7 +59,6 @@ sealed interface Order {
                 long amountMinor,
                 String currency,
                 @Nullable String reason,
-                @Nullable Integer priority,
                 @Nullable Map<String, String> metadata) {}
 
         @Override
@@ -81,8 +78,8 @@ sealed interface Order {
 
         @Override
         public @Nullable String fault() {
-            RefundOrder order = new RefundOrder(
-                    ANY_SCOPE, operationKey, paymentId, amountMinor, currency, reason, priority, metadata);
+            RefundOrder order =
+                    new RefundOrder(ANY_SCOPE, operationKey, paymentId, amountMinor, currency, reason, metadata);
             return switch (RefundOrders.parse(order)) {
                 // The intake checks this too, but only after it has accepted the earlier lines.
                 case RefundOrders.Parsed parsed ->
@@ -99,7 +96,7 @@ sealed interface Order {
                     "POST",
                     "/v1/refunds",
                     operationKey,
-                    Json.write(new RefundBody(paymentId, amountMinor, currency, reason, priority, metadata)));
+                    Json.write(new RefundBody(paymentId, amountMinor, currency, reason, metadata)));
         }
     }
 

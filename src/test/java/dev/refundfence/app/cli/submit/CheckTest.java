@@ -170,7 +170,7 @@ class CheckTest {
     }
 
     private static Line.Good line(int number, String key, long amount) {
-        return new Line.Good(number, new RefundLine(key, "pay-1", amount, "EUR", null, null, null));
+        return new Line.Good(number, new RefundLine(key, "pay-1", amount, "EUR", null, null));
     }
 
     private Check check(String text) throws IOException {

@@ -112,6 +112,6 @@ class ResultFileTest {
     }
 
     private static Line.Good line(long number) {
-        return new Line.Good(number, new RefundLine("r-" + number, "pay-1", 5, "EUR", null, null, null));
+        return new Line.Good(number, new RefundLine("r-" + number, "pay-1", 5, "EUR", null, null));
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.http.HttpHeaders;
 
 class VerdictTest {
 
-    private static final Order ORDER = new RefundLine("r-1", "pay-1", 5, "EUR", null, null, null);
+    private static final Order ORDER = new RefundLine("r-1", "pay-1", 5, "EUR", null, null);
 
     @ParameterizedTest
     @CsvSource({

@@ -41,7 +41,7 @@ public final class OrderSigner {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /** The signature that requests this refund. Reason, priority and metadata are not covered. */
+    /** The signature that requests this refund. Reason and metadata are not covered. */
     public String refund(RefundRequest request) {
         return sign(
                 "refund",

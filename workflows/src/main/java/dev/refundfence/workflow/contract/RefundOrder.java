@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param amountMinor integer minor units, more than zero
  * @param currency upper-case ISO 4217 code, the payment's
  * @param reason the caller's free text; null if none
- * @param priority 1 (first) to 5 (last), for display only; null means 3
  * @param metadata the caller's labels; null means none
  * @param signature see {@link OrderSigner}; {@link RefundClient} adds it; null if unsigned
  * @param encryptedText reason and metadata on their way through Temporal; {@link RefundClient} sets it; else null
@@ -27,7 +26,6 @@ public record RefundOrder(
         long amountMinor,
         String currency,
         @Nullable String reason,
-        @Nullable Integer priority,
         @Nullable Map<String, String> metadata,
         @Nullable String signature,
         @Nullable String encryptedText) {
@@ -40,49 +38,30 @@ public record RefundOrder(
             long amountMinor,
             String currency,
             @Nullable String reason,
-            @Nullable Integer priority,
             @Nullable Map<String, String> metadata) {
-        this(scope, operationKey, paymentId, amountMinor, currency, reason, priority, metadata, null, null);
+        this(scope, operationKey, paymentId, amountMinor, currency, reason, metadata, null, null);
     }
 
     /** A copy with that signature; null for none. */
     public RefundOrder signed(@Nullable String signature) {
         return new RefundOrder(
-                scope,
-                operationKey,
-                paymentId,
-                amountMinor,
-                currency,
-                reason,
-                priority,
-                metadata,
-                signature,
-                encryptedText);
+                scope, operationKey, paymentId, amountMinor, currency, reason, metadata, signature, encryptedText);
     }
 
     RefundOrder withText(
             @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
         return new RefundOrder(
-                scope,
-                operationKey,
-                paymentId,
-                amountMinor,
-                currency,
-                reason,
-                priority,
-                metadata,
-                signature,
-                encryptedText);
+                scope, operationKey, paymentId, amountMinor, currency, reason, metadata, signature, encryptedText);
     }
 
     boolean hasText() {
         return reason != null || (metadata != null && !metadata.isEmpty());
     }
 
-    /** An order without reason, priority or metadata. */
+    /** An order without reason or metadata. */
     public static RefundOrder of(
             String scope, String operationKey, String paymentId, long amountMinor, String currency) {
-        return new RefundOrder(scope, operationKey, paymentId, amountMinor, currency, null, null, null);
+        return new RefundOrder(scope, operationKey, paymentId, amountMinor, currency, null, null);
     }
 
     /** An order that only names a refund. It stores nothing, and returns the stored refund if there is one. */

@@ -16,9 +16,6 @@ public final class RefundOrders {
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON = 500;
 
-    private static final int FIRST_PRIORITY = 1;
-    private static final int LAST_PRIORITY = 5;
-
     private RefundOrders() {}
 
     /** The result of {@link #parse}. */
@@ -52,7 +49,6 @@ public final class RefundOrders {
                 request.amount().minor(),
                 request.amount().currency(),
                 extras.reason(),
-                extras.priority(),
                 extras.metadata());
     }
 
@@ -81,10 +77,7 @@ public final class RefundOrders {
                 key(order),
                 order.paymentId(),
                 new Money(order.amountMinor(), order.currency()),
-                new Extras(
-                        order.reason(),
-                        order.priority() == null ? Extras.NONE.priority() : order.priority(),
-                        order.metadata() == null ? Map.of() : order.metadata()));
+                new Extras(order.reason(), order.metadata() == null ? Map.of() : order.metadata()));
     }
 
     private static RefundKey key(RefundOrder order) {
@@ -111,10 +104,6 @@ public final class RefundOrders {
         String reason = order.reason();
         if (reason != null && reason.length() > MAX_REASON) {
             return bodyInvalid("reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
-        }
-        Integer priority = order.priority();
-        if (priority != null && (priority < FIRST_PRIORITY || priority > LAST_PRIORITY)) {
-            return bodyInvalid("priority must be 1 (first) to 5 (last); it is " + priority);
         }
         return hasEmptyLabel(order.metadata()) ? bodyInvalid("metadata must not hold null") : null;
     }

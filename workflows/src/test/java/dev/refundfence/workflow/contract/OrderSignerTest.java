@@ -32,8 +32,7 @@ class OrderSignerTest {
     @Test
     void text_is_read_only_with_its_secret_on_its_own_order_and_undamaged() {
         OrderSigner own = new OrderSigner("a".repeat(32));
-        RefundOrder order =
-                new RefundOrder("shop", "r-1", "pay-1", 100, "EUR", "for Miller", null, Map.of("name", "Miller"));
+        RefundOrder order = new RefundOrder("shop", "r-1", "pay-1", 100, "EUR", "for Miller", Map.of("name", "Miller"));
         RefundOrder sent = own.protect(order, ((RefundOrders.Parsed) RefundOrders.parse(order)).request());
 
         assertThat(sent.toString()).doesNotContain("Miller");

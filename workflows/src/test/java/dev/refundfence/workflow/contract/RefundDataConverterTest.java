@@ -131,7 +131,7 @@ class RefundDataConverterTest {
         DataConverter to = fromClient ? OURS : TEMPORALS;
         Stream.of(
                         RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
-                        new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", 1, Map.of("a", "b")),
+                        new RefundOrder("shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b")),
                         new AcceptResult(
                                 AcceptResult.ACCEPTED,
                                 "ready",

@@ -31,10 +31,8 @@ class RefundOrdersTest {
                 fault("payment_id", RefusalCode.BODY_INVALID, RefundOrder.of("s", "o", "x y", 1, "EUR")),
                 fault("currency", RefusalCode.BODY_INVALID, RefundOrder.of("s", "o", "p", 1, null)),
                 fault("currency", RefusalCode.BODY_INVALID, RefundOrder.of("s", "o", "p", 1, "eur")),
-                fault("reason", RefusalCode.BODY_INVALID, with("x".repeat(501), null, null)),
-                fault("priority", RefusalCode.BODY_INVALID, with(null, 0, null)),
-                fault("priority", RefusalCode.BODY_INVALID, with(null, 6, null)),
-                fault("metadata", RefusalCode.BODY_INVALID, with(null, null, nothing)));
+                fault("reason", RefusalCode.BODY_INVALID, with("x".repeat(501), null)),
+                fault("metadata", RefusalCode.BODY_INVALID, with(null, nothing)));
     }
 
     @ParameterizedTest
@@ -84,7 +82,7 @@ class RefundOrdersTest {
         return Arguments.of(field, code, order);
     }
 
-    private static RefundOrder with(String reason, Integer priority, Map<String, String> metadata) {
-        return new RefundOrder("s", "o", "p", 1, "EUR", reason, priority, metadata);
+    private static RefundOrder with(String reason, Map<String, String> metadata) {
+        return new RefundOrder("s", "o", "p", 1, "EUR", reason, metadata);
     }
 }
