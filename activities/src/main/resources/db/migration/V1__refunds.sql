@@ -107,8 +107,10 @@ CREATE TABLE refund_attempts (
     -- Committed before the call is made. With a time here and no outcome, nobody knows what the call did.
     called_at      DATETIME(6)  NULL,
     outcome        VARCHAR(32)  NULL,
-    -- Why the call was not begun or brought no answer, and the wait that the provider asked for.
+    -- Why the call did not reach the provider; decisions read this. detail is for people, and no decision reads it.
+    stop_reason    VARCHAR(32)  NULL,
     detail         VARCHAR(500) NULL,
+    -- The wait that the provider asked for.
     retry_after_ms BIGINT       NULL,
     ended_at       DATETIME(6)  NULL,
     ended_as       VARCHAR(32)  NULL,
@@ -275,6 +277,9 @@ CREATE TABLE provider_observations (
     provider_payment_id VARCHAR(255) NULL,
     outcome             VARCHAR(32)  NOT NULL,
     detail              VARCHAR(500) NULL,
+    -- Of a declined send: what can be fixed (null if the refusal is final), and whether the reply was a stored one.
+    temporary_reason    VARCHAR(32)  NULL,
+    replayed            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The status in the provider's own word.
     status_word         VARCHAR(64)  NULL,
     amount_minor        BIGINT       NULL,

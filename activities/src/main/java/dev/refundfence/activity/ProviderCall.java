@@ -5,7 +5,6 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
@@ -15,6 +14,7 @@ import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.PausePoint;
@@ -65,9 +65,9 @@ public final class ProviderCall {
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
         return switch (calls.begin(fence, kind, this::request)) {
-            case Refused refused when refused.reason() == Reason.SUPERSEDED -> null;
-            case Refused refused when refused.reason() == Reason.ALREADY_BEGUN -> new Unknown(refused.detail());
-            case Refused refused -> new NotSent(refused.detail());
+            case Refused refused when refused.reason() == StopReason.SUPERSEDED -> null;
+            case Refused refused when refused.reason() == StopReason.ALREADY_BEGUN -> new Unknown(refused.note());
+            case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
             case Begun(CallOrder order) -> {
                 ProviderResult result = exchange(order, kind, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
@@ -117,7 +117,7 @@ public final class ProviderCall {
         PausePoint.CALL_BEGUN.reach();
         // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
         if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
-            return new ProviderResult(new NotSent("stalled_before_call"), null);
+            return new ProviderResult(new NotSent(StopReason.STALLED_BEFORE_CALL), null);
         }
         PausePoint.CALL_LEAVING.reach();
         ProviderResult result = kind == NextAction.SEND ? gateway.send(order) : lookUp(gateway, order);
@@ -144,8 +144,8 @@ public final class ProviderCall {
         }
         // Pause the provider, or the whole backlog would be retried until its time limit and end in review.
         if (result.outcome() instanceof NotSent notSent
-                && notSent.why().equals(NotSent.CREDENTIALS_REFUSED)
-                && controls.pauseBecause(NotSent.CREDENTIALS_REFUSED, provider)) {
+                && notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                && controls.pauseBecause(notSent.reason().word(), provider)) {
             LOG.error(
                     "credentials_refused: {} refuses our credentials, so sends to it are paused; fix them, then"
                             + " ./refunds resume {}",

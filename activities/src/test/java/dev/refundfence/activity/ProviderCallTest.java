@@ -13,6 +13,7 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
@@ -103,7 +104,7 @@ class ProviderCallTest {
     @Test
     void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
         assertThat(sendAfterStalling(ProviderContract.SLACK.plusNanos(1)))
-                .isEqualTo(new ProviderOutcome.NotSent("stalled_before_call"));
+                .isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
         assertThat(provider.requests()).isEmpty();
     }
 
@@ -118,7 +119,7 @@ class ProviderCallTest {
         Fence fence = store.held();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.SLACK.plusNanos(1));
-            assertThat(slow.goOn()).isEqualTo(new ProviderOutcome.NotSent("stalled_before_call"));
+            assertThat(slow.goOn()).isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
         }
         assertThat(provider.requests()).isEmpty();
     }
@@ -157,7 +158,7 @@ class ProviderCallTest {
     void request_that_cannot_be_rendered_begins_nothing() {
         Fence fence = store.held();
         provider.cannotRender();
-        assertThat(worker.send(fence)).isEqualTo(new NotSent("request_cannot_be_rendered"));
+        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
@@ -186,10 +187,10 @@ class ProviderCallTest {
         return Stream.of(
                 refusal("superseded", () -> superseded(), null),
                 refusal("already begun", () -> store.sending(), new Unknown("already_begun")),
-                refusal("key too old", ProviderCallTest::withAnOldKey, new NotSent("key_too_old")),
-                refusal("paused", () -> paused(), new NotSent("credentials_refused")),
-                refusal("disputed", () -> disputed(), new NotSent("disputed")),
-                refusal("lease too short", () -> nearlyOver(), new NotSent("lease_too_short")));
+                refusal("key too old", ProviderCallTest::withAnOldKey, new NotSent(StopReason.KEY_TOO_OLD)),
+                refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
+                refusal("disputed", () -> disputed(), new NotSent(StopReason.DISPUTED)),
+                refusal("lease too short", () -> nearlyOver(), new NotSent(StopReason.LEASE_TOO_SHORT)));
     }
 
     private static Arguments refusal(String name, Supplier<Fence> arranged, ProviderOutcome report) {
@@ -245,7 +246,7 @@ class ProviderCallTest {
         provider.answersNext(order -> FakeProvider.silence(new NotSent("rate_limited")));
         worker.send(store.held());
         assertThat(switches.of(StoreFixture.LEDGER).sendsPaused()).isFalse();
-        provider.answersNext(order -> FakeProvider.silence(new NotSent(NotSent.CREDENTIALS_REFUSED)));
+        provider.answersNext(order -> FakeProvider.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
         worker.send(store.held());
         assertThat(switches.of(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
     }

@@ -16,6 +16,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -110,7 +111,7 @@ class SeedScenarioTest {
             Fence newest = store.takenOver(lost);
             successor.lookUpAndWrite(newest);
             old.stalls(Duration.ofMinutes(1));
-            assertThat(zombie.goOn()).isEqualTo(new ProviderOutcome.NotSent("stalled_before_call"));
+            assertThat(zombie.goOn()).isEqualTo(new ProviderOutcome.NotSent(StopReason.STALLED_BEFORE_CALL));
         }
         String key = store.rows.job(lost.jobId()).getProviderKey();
         assertThat(provider.requests()).containsExactly("lookup " + key);

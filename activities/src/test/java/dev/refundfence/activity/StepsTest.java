@@ -96,7 +96,7 @@ class StepsTest {
     void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
         PROVIDER.answersNext(order -> new ProviderResult(
-                OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words"),
+                OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words", null, false),
                 new CallResult.Reply("200", null, "{}")));
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);

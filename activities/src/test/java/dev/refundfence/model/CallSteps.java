@@ -2,7 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.model.Provider.Verdict;
-import dev.refundfence.refund.BeginAnswer.Reason;
+import dev.refundfence.refund.StopReason;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of a call: begin-call, the exchange with the provider, and its result. */
@@ -22,7 +22,7 @@ final class CallSteps {
     }
 
     private void offerBeginCall(World world, int i, Choices<World> choices) {
-        Reason refusal = refusal(world, world.workers[i]);
+        StopReason refusal = refusal(world, world.workers[i]);
         choices.step(() -> choices.name(i) + " runs begin-call: " + word(refusal), next -> begin(next, i));
         if (refusal == null) {
             choices.fault(
@@ -36,30 +36,30 @@ final class CallSteps {
     }
 
     /** Why begin-call refuses, checked in the order of {@code FencedCalls}; null if the call may begin. */
-    private @Nullable Reason refusal(World world, Worker worker) {
+    private @Nullable StopReason refusal(World world, Worker worker) {
         if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !world.fenceHolds(setting, worker)) {
-            return Reason.SUPERSEDED;
+            return StopReason.SUPERSEDED;
         }
         if (setting.keeps(Guard.BEGIN_ONCE) && world.rows[worker.attempt].called) {
-            return Reason.ALREADY_BEGUN;
+            return StopReason.ALREADY_BEGUN;
         }
         boolean send = worker.kind == ClaimKind.SEND;
         if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0 && !world.job.state.isClosed()) {
-            return Reason.UNREAD_EVIDENCE;
+            return StopReason.UNREAD_EVIDENCE;
         }
         if (!send && setting.keeps(Guard.NO_CALL_OVER_PROOF) && EvidenceRule.hasUnreadProof(world)) {
-            return Reason.UNREAD_EVIDENCE;
+            return StopReason.UNREAD_EVIDENCE;
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
-            return Reason.KEY_TOO_OLD;
+            return StopReason.KEY_TOO_OLD;
         }
         if (setting.keeps(Guard.LEASE_COVERS_CALL) && world.job.leaseOver) {
-            return Reason.LEASE_TOO_SHORT;
+            return StopReason.LEASE_TOO_SHORT;
         }
-        return setting.keeps(Guard.CALL_SOON_AFTER_CLAIM) && world.job.claimOld ? Reason.CLAIM_TOO_OLD : null;
+        return setting.keeps(Guard.CALL_SOON_AFTER_CLAIM) && world.job.claimOld ? StopReason.CLAIM_TOO_OLD : null;
     }
 
-    private static String word(@Nullable Reason refusal) {
+    private static String word(@Nullable StopReason refusal) {
         return refusal == null ? "begun" : refusal.word();
     }
 
@@ -67,14 +67,14 @@ final class CallSteps {
     void begin(World world, int i) {
         Worker worker = world.workers[i];
         AttemptRow row = world.rows[worker.attempt];
-        Reason refusal = refusal(world, worker);
+        StopReason refusal = refusal(world, worker);
         world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> word(refusal));
         if (refusal == null) {
             startCall(world, worker, row);
-        } else if (refusal == Reason.SUPERSEDED) {
+        } else if (refusal == StopReason.SUPERSEDED) {
             worker.forget();
         } else {
-            row.needsLookUp = refusal == Reason.UNREAD_EVIDENCE || refusal == Reason.KEY_TOO_OLD;
+            row.needsLookUp = refusal == StopReason.UNREAD_EVIDENCE || refusal == StopReason.KEY_TOO_OLD;
             worker.goesToWrite();
         }
     }

@@ -23,6 +23,7 @@ import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundPolicy;
+import dev.refundfence.refund.StopReason;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -199,7 +200,7 @@ public abstract class ProviderSuite {
     @ValueSource(ints = {401, 403})
     void refused_credentials_are_no_refused_refund(int status) throws IOException {
         assertThat(send(answering(status, fixture.rejectionBody())).outcome())
-                .isEqualTo(new NotSent(NotSent.CREDENTIALS_REFUSED));
+                .isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
     /** A proxy may have forwarded the request and rejected the reply. */

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.refund.BeginAnswer.Begun;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.DatabaseChecks;
 import org.junit.jupiter.api.AutoClose;
@@ -41,7 +41,7 @@ class MariaDbTest {
         store.rows.execute("INSERT INTO database_identity (id, server_uuid, noted_at)"
                 + " VALUES (1, 'a server_uuid', UTC_TIMESTAMP(6))");
         Fence send = store.held();
-        assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(Reason.PAUSED, "database_changed"));
+        assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DATABASE_CHANGED));
         assertThat(store.begin(store.takenOver(send), NextAction.RECONCILE)).isInstanceOf(Begun.class);
     }
 }

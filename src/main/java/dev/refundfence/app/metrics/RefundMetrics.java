@@ -6,6 +6,7 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.MetricListener;
@@ -100,10 +101,10 @@ class RefundMetrics implements MetricListener {
             return;
         }
         count("refund.calls.refused", "why", refused.reason().word());
-        if (refused.reason() == BeginAnswer.Reason.SUPERSEDED) {
+        if (refused.reason() == StopReason.SUPERSEDED) {
             count("refund.stale.attempts.blocked", "cause", "begin");
         }
-        if (refused.reason() == BeginAnswer.Reason.KEY_TOO_OLD) {
+        if (refused.reason() == StopReason.KEY_TOO_OLD) {
             count("refund.key.expired");
         }
     }

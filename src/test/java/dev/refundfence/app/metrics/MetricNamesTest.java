@@ -8,6 +8,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
@@ -41,7 +42,7 @@ class MetricNamesTest {
     private static final List<MetricEvent> EVERYTHING = List.of(
             new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
             new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null)),
-            new MetricEvent.CallRequested(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD)),
+            new MetricEvent.CallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
             new MetricEvent.Called("ledger", NextAction.SEND, new ProviderOutcome.Unknown("cut")),
             new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
             new MetricEvent.LateReply(),

@@ -18,6 +18,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.OverdueRefunds;
 import dev.refundfence.store.review.Proposal;
@@ -100,8 +101,7 @@ class RefundMetricsTest {
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND))
-                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.KEY_TOO_OLD));
+        assertThat(scene.begin(again, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD));
 
         assertThat(scene.count("refund.key.expired")).isEqualTo(1);
         assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);

@@ -2,8 +2,6 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What one call says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
@@ -48,40 +46,40 @@ public sealed interface ProviderOutcome {
     /** Our refund, identified by its id or our key, ended without moving money or was returned. */
     record Failed(String providerRefundId, String code) implements ProviderOutcome {}
 
-    /** The provider declined this request, which will never move money. This says nothing about other requests. */
-    record Declined(String code) implements ProviderOutcome {
-        private static final String REPLAYED = " (replayed)";
+    /**
+     * The provider declined this request, which will never move money. This says nothing about other requests.
+     *
+     * @param code the provider's; no decision reads it
+     * @param temporaryReason {@code insufficient_balance} or {@code refused_for_now} if the cause can be fixed; null for a final refusal
+     * @param replayed whether the provider replayed its stored reply to an earlier request
+     */
+    record Declined(String code, @Nullable ReviewReason temporaryReason, boolean replayed) implements ProviderOutcome {
 
-        /**
-         * A refusal whose cause can be fixed. Only the code is stored, so the reason is encoded as its prefix.
-         *
-         * @param reason {@code insufficient_balance} or {@code refused_for_now}
-         * @param replayed whether the provider replayed its stored reply to an earlier request
-         */
-        public static Declined temporary(ReviewReason reason, String code, boolean replayed) {
-            return new Declined(
-                    (code.startsWith(reason.word()) ? "" : reason.word() + ": ") + code + (replayed ? REPLAYED : ""));
-        }
-
-        /** The reason given to {@link #temporary}; empty for a final refusal. */
-        public Optional<ReviewReason> temporaryReason() {
-            return Stream.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.REFUSED_FOR_NOW)
-                    .filter(reason -> code.startsWith(reason.word()))
-                    .findFirst();
-        }
-
-        boolean replayed() {
-            return code.endsWith(REPLAYED);
+        /** A final refusal. */
+        public Declined(String code) {
+            this(code, null, false);
         }
     }
 
-    /** The request certainly did not reach the provider. {@code retryAfter}: the wait that the provider asked for; null if none. */
-    record NotSent(String why, @Nullable Duration retryAfter) implements ProviderOutcome {
+    /**
+     * The request certainly did not reach the provider.
+     *
+     * @param why for people; no decision reads it
+     * @param retryAfter the wait that the provider asked for; null if none
+     */
+    record NotSent(StopReason reason, String why, @Nullable Duration retryAfter) implements ProviderOutcome {
 
-        /** The provider rejects our credentials, so every call fails until an operator fixes them. */
-        public static final String CREDENTIALS_REFUSED = "credentials_refused";
+        /** For a reason that needs no words. */
+        public NotSent(StopReason reason) {
+            this(reason, reason.word(), null);
+        }
 
-        /** Without a Retry-After. */
+        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}, and asked for this wait. */
+        public NotSent(String why, @Nullable Duration retryAfter) {
+            this(StopReason.UNREACHABLE, why, retryAfter);
+        }
+
+        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}. */
         public NotSent(String why) {
             this(why, null);
         }

@@ -29,11 +29,6 @@ import java.util.Optional;
  */
 public final class RefundPolicy {
 
-    // Begin-call refuses a send with these codes, which arrive here as the cause of a NotSent.
-    private static final String DISPUTED = BeginAnswer.Reason.DISPUTED.word();
-    private static final String DISPUTE_LOST = BeginAnswer.Reason.DISPUTE_LOST.word();
-    private static final String EXCEEDS_REFUNDABLE = BeginAnswer.Reason.EXCEEDS_REFUNDABLE.word();
-
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
@@ -109,8 +104,8 @@ public final class RefundPolicy {
         if (!facts.everySendWasDeclined()) {
             return onDeclinedAfterUnknown(text);
         }
-        Optional<ReviewReason> temporary = declined.temporaryReason();
-        if (temporary.isEmpty()) {
+        ReviewReason temporary = declined.temporaryReason();
+        if (temporary == null) {
             return new Fail(declined.code());
         }
         // An operator requested this send, and the provider replayed its old refusal without evaluating it.
@@ -122,7 +117,7 @@ public final class RefundPolicy {
                     Backoff.asLongAgain(sinceFirstSend()),
                     Why.because(text + "; sent again until the provider has forgotten its old answer"));
         }
-        return review(temporary.get(), text + "; nothing moved; resolve with send_again when the cause is fixed");
+        return review(temporary, text + "; nothing moved; resolve with send_again when the cause is fixed");
     }
 
     private Decision onDeclinedAfterUnknown(String refusal) {
@@ -147,28 +142,27 @@ public final class RefundPolicy {
 
     private Decision onNotSent(NotSent notSent) {
         Why why = Why.because("not sent: " + notSent.why());
-        if (notSent.why().equals(ReviewReason.REQUEST_ALTERED.word())) {
-            return new Review(ReviewReason.REQUEST_ALTERED, why);
-        }
-        if (notSent.why().startsWith(BeginAnswer.Reason.REFUNDED_OUTSIDE.word())) {
-            return new Review(ReviewReason.REFUNDED_OUTSIDE, why);
-        }
-        if (notSent.why().equals(BeginAnswer.Reason.TRANSFER_UNAPPROVED.word())) {
-            return review(ReviewReason.TRANSFER_UNAPPROVED, "not sent: it may have been paid another way");
-        }
-        if (facts.openSends().isEmpty() && notSent.why().equals(DISPUTE_LOST)) {
-            return new Fail(DISPUTE_LOST);
-        }
-        // Which of the payment's refunds is the one that was already given back is for a person to say.
-        if (!hasSendInDoubt() && notSent.why().equals(EXCEEDS_REFUNDABLE)) {
-            return review(
-                    ReviewReason.EXCEEDS_REFUNDABLE,
-                    "not sent: money was given back in another way meanwhile, and too little of the payment is left");
-        }
+        StopReason reason = notSent.reason();
+        return switch (reason.effect()) {
+            case REVIEW -> new Review(reason.reviewReason(), why);
+            case REVIEW_UNLESS_IN_DOUBT ->
+                hasSendInDoubt() ? tryLater(notSent, why) : new Review(reason.reviewReason(), why);
+            case FAIL -> facts.openSends().isEmpty() ? new Fail(reason.word()) : tryLater(notSent, why);
+            case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
+            case WAIT -> tryLater(notSent, why);
+        };
+    }
+
+    private Decision tryLater(NotSent notSent, Why why) {
         // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
         Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
         if (hasExpired(contract.timeLimits().unknownFor(), since.map(this::restartedByPause))) {
-            return new Review(reasonOfNotSent(notSent), why);
+            // This call was not sent, but an earlier send may have been executed.
+            return new Review(
+                    hasSendInDoubt()
+                            ? ReviewReason.OUTCOME_UNKNOWN
+                            : notSent.reason().reviewReason(),
+                    why);
         }
         Duration wait = Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
         return new Reschedule(sameAction(), wait, why);
@@ -176,17 +170,8 @@ public final class RefundPolicy {
 
     /** Restarts a time limit at the latest pause or resume, because nothing is sent during a pause. */
     private Instant restartedByPause(Instant since) {
-        Instant switched = facts.pauseChangedAt();
-        return switched != null && switched.isAfter(since) ? switched : since;
-    }
-
-    private ReviewReason reasonOfNotSent(NotSent notSent) {
-        if (hasSendInDoubt()) {
-            // This call was not sent, but an earlier send may have been executed.
-            return ReviewReason.OUTCOME_UNKNOWN;
-        }
-        boolean disputed = notSent.why().equals(DISPUTED) || notSent.why().equals(DISPUTE_LOST);
-        return disputed ? ReviewReason.PAYMENT_DISPUTED : ReviewReason.PROVIDER_UNREACHABLE;
+        Instant changed = facts.pauseChangedAt();
+        return changed != null && changed.isAfter(since) ? changed : since;
     }
 
     private boolean hasSendInDoubt() {

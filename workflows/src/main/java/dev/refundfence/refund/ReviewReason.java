@@ -37,4 +37,9 @@ public enum ReviewReason {
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
+
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
+    public static ReviewReason of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
 }

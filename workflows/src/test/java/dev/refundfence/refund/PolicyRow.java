@@ -61,7 +61,7 @@ enum PolicyRow {
             the send before never left        | send 0 not_sent, send 5 declined      | declined | usual | 6   | fail card_closed
             the holder died before deciding   | send 0 declined, look-up 60 not_found | declined | usual | 61  | fail card_closed
             both sends were refused           | send 0 declined, send 400 declined    | declined | usual | 401 | fail card_closed
-            a stored refusal is final         | send 0 declined                       | no_money | every | 1   | fail insufficient_balance: low
+            a stored refusal is final         | send 0 declined                       | no_money | every | 1   | fail low
             refusals are stored under the key | send 0 unknown, send 400 declined     | declined | every | 401 | fail card_closed
             """),
     DECLINED_NO_MONEY(

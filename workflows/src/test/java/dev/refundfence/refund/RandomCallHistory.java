@@ -32,7 +32,7 @@ final class RandomCallHistory {
             new Failed("re_1", "account_closed"),
             new Declined("card_closed"),
             new NotSent("connect_refused"),
-            new NotSent("disputed", Duration.ofMinutes(2)),
+            new NotSent(StopReason.DISPUTED, "disputed", Duration.ofMinutes(2)),
             new NotFound("by key"),
             new Ambiguous(List.of("re_1", "re_2")),
             new Mismatch("amount"),

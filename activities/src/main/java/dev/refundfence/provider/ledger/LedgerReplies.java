@@ -24,6 +24,7 @@ import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.StopReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -198,7 +199,7 @@ final class LedgerReplies {
         }
         return reply.status() == 429
                 ? new NotSent("rate_limited", reply.retryAfter())
-                : new NotSent(NotSent.CREDENTIALS_REFUSED);
+                : new NotSent(StopReason.CREDENTIALS_REFUSED);
     }
 
     /** Only the ledger's own code counts: a proxy's 404 says nothing about the entry. */

@@ -23,6 +23,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.StopReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -173,7 +174,8 @@ final class StripeReplies {
                 StripeEntry refund = body.entry();
                 yield refund == null ? new Unknown("unreadable_answer") : ofEntry(refund);
             }
-            case 401, 403 -> isFromStripe(body) ? new NotSent(NotSent.CREDENTIALS_REFUSED) : unexplained(reply, code);
+            case 401, 403 ->
+                isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unexplained(reply, code);
             // A rate limit rejects before processing. A lock time-out is also a 429, but has its own code and occurs
             // later.
             case 429 ->
@@ -269,11 +271,11 @@ final class StripeReplies {
                 return Optional.empty();
             }
             if (NO_MONEY.matcher(code).matches()) {
-                return Optional.of(Declined.temporary(ReviewReason.INSUFFICIENT_BALANCE, code, reply.replayed()));
+                return Optional.of(new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, reply.replayed()));
             }
             return Optional.of(
                     reply.status() == 404 || FIXABLE.matcher(code).matches()
-                            ? Declined.temporary(ReviewReason.REFUSED_FOR_NOW, code, reply.replayed())
+                            ? new Declined(code, ReviewReason.REFUSED_FOR_NOW, reply.replayed())
                             : new Declined(code));
         }
 

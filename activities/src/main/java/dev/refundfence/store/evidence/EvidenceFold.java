@@ -112,8 +112,8 @@ public final class EvidenceFold {
     private ProviderOutcome withoutProofOfTheRefund() {
         // An operator ordered another send after a temporary decline. If that send did not leave, it is still due.
         ProviderOutcome outcome = any(Declined.class)
-                .filter(refusal -> !(current instanceof ProviderOutcome.NotSent)
-                        || ((Declined) refusal).temporaryReason().isEmpty())
+                .filter(refusal ->
+                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).temporaryReason() == null)
                 .orElse(current);
         return hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves) ? doubted(outcome) : outcome;
     }

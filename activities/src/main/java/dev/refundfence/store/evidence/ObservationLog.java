@@ -8,7 +8,9 @@ import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -35,12 +37,14 @@ public final class ObservationLog {
         NewObservation.Source source = observation.source();
         Reply reply = observation.reply();
         Money amount = reply.amount();
+        Declined declined = observation.outcome() instanceof Declined refusal ? refusal : null;
+        ReviewReason temporary = declined == null ? null : declined.temporaryReason();
         return PlainSql.insert(
                 sql,
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
                         + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
-                        + "amount_minor, currency, bank_reference, payload, received_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, "
-                        + "?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
+                        + "amount_minor, currency, bank_reference, payload, temporary_reason, replayed, received_at) "
+                        + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
                 source.provider(),
                 source.account(),
                 source.dedupKey(),
@@ -56,7 +60,9 @@ public final class ObservationLog {
                 amount == null ? null : amount.minor(),
                 amount == null ? null : amount.currency(),
                 reply.bankReference(),
-                reply.payload());
+                reply.payload(),
+                temporary == null ? null : temporary.word(),
+                declined != null && declined.replayed());
     }
 
     /**

@@ -11,18 +11,19 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReviewReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id} and {@code detail}. The
- * Retry-After of a {@code NotSent} is dropped: it affects one backoff and proves nothing.
+ * reason and the Retry-After of a {@code NotSent} prove nothing, and are stored with its claim instead.
  */
 public final class OutcomeColumns {
 
     /** The length of the column. */
-    static final int DETAIL_LENGTH = 500;
+    public static final int DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}
 
@@ -42,13 +43,19 @@ public final class OutcomeColumns {
     }
 
     /** The outcome of these columns. Throws {@link IllegalStateException} if they hold none. */
-    public static ProviderOutcome outcome(String word, @Nullable String providerRefundId, @Nullable String detail) {
+    public static ProviderOutcome outcome(
+            String word,
+            @Nullable String providerRefundId,
+            @Nullable String detail,
+            @Nullable String temporaryReason,
+            boolean replayed) {
         String text = detail == null ? "" : detail;
         return switch (word) {
             case "succeeded" -> new Succeeded(named(word, providerRefundId));
             case "pending" -> new Pending(providerRefundId, text);
             case "failed" -> new Failed(named(word, providerRefundId), text);
-            case "declined" -> new Declined(text);
+            case "declined" ->
+                new Declined(text, temporaryReason == null ? null : ReviewReason.of(temporaryReason), replayed);
             case "not_sent" -> new NotSent(text);
             case "not_found" -> new NotFound(text);
             case "ambiguous" -> new Ambiguous(text.isEmpty() ? List.of() : List.of(text.split("\n", -1)));

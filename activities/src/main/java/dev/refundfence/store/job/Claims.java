@@ -9,6 +9,7 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claims {
     public static final Duration PAUSE_RETRY = Duration.ofSeconds(30);
-    static final String WRONG_ACCOUNT = "wrong_account";
     private static final Duration LONGEST_PAUSE_RETRY = Duration.ofHours(1);
 
     private final Transactions transactions;
@@ -92,7 +92,7 @@ public final class Claims {
             return new ClaimAnswer(refund.holder() == null ? Result.NOT_DUE : Result.BUSY, status, null);
         }
         if (!refund.row.getProviderAccount().equals(accounts.apply(status.provider()))) {
-            return paused(refund, WRONG_ACCOUNT, Jobs.dueAt(refund.row));
+            return paused(refund, StopReason.WRONG_ACCOUNT.word(), Jobs.dueAt(refund.row));
         }
         if (history.pause() != null && action(refund) == NextAction.SEND) {
             return paused(refund, history.pause(), history.pauseChangedAt());

@@ -4,15 +4,16 @@ import dev.refundfence.refund.Backoff;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.SendRules;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -78,7 +79,7 @@ public final class FencedCalls {
         BeginAnswer answer = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
-                return TransactionResult.rollBack(new Refused(Reason.SUPERSEDED));
+                return TransactionResult.rollBack(new Refused(StopReason.SUPERSEDED));
             }
             RefundFacts.Call claim = refund.history().claims().getLast().call();
             if (claim.kind() != kind) {
@@ -86,7 +87,7 @@ public final class FencedCalls {
                         + claim.kind().word() + ", not for " + kind.word() + ": no call");
             }
             if (claim.calledAt() != null) {
-                return TransactionResult.rollBack(new Refused(Reason.ALREADY_BEGUN));
+                return TransactionResult.rollBack(new Refused(StopReason.ALREADY_BEGUN));
             }
             Refused refusal = refusal(refund, claim);
             if (refusal == null && kind == NextAction.SEND) {
@@ -94,10 +95,11 @@ public final class FencedCalls {
             }
             int rows = PlainSql.execute(
                     sql,
-                    "UPDATE refund_attempts SET called_at = ?, detail = ? WHERE job_id = ? AND attempt = ? AND "
+                    "UPDATE refund_attempts SET called_at = ?, stop_reason = ?, detail = ? WHERE job_id = ? AND attempt = ? AND "
                             + "called_at IS NULL",
                     refusal == null ? refund.now() : null,
-                    refusal == null ? null : refusal.detail(),
+                    refusal == null ? null : refusal.reason().word(),
+                    refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH),
                     fence.jobId(),
                     fence.attempt().number());
             if (rows != 1) {
@@ -113,11 +115,11 @@ public final class FencedCalls {
         RefundJobsRecord row = refund.row;
         boolean send = claim.kind() == NextAction.SEND;
         if (send ? !refund.history().unread().isEmpty() : EvidenceRule.hasUnreadProof(refund)) {
-            return new Refused(Reason.UNREAD_EVIDENCE);
+            return new Refused(StopReason.UNREAD_EVIDENCE);
         }
         ProviderContract contract = contracts.apply(row.getProvider());
         if (contract == null || !row.getProviderAccount().equals(accounts.apply(row.getProvider()))) {
-            return new Refused(Reason.PAUSED, Claims.WRONG_ACCOUNT);
+            return new Refused(StopReason.WRONG_ACCOUNT);
         }
         Refused refusal = send ? sendRefusal(refund, contract) : null;
         if (refusal != null) {
@@ -125,29 +127,20 @@ public final class FencedCalls {
         }
         Duration longest = contract.exchangeTimeout(send ? 1 : contract.lookup().maxRequests());
         if (refund.now().plus(longest).isAfter(row.getLeaseUntil())) {
-            return new Refused(Reason.LEASE_TOO_SHORT);
+            return new Refused(StopReason.LEASE_TOO_SHORT);
         }
-        return refund.now().isAfter(claim.claimedAt().plus(beginWithin)) ? new Refused(Reason.CLAIM_TOO_OLD) : null;
+        return refund.now().isAfter(claim.claimedAt().plus(beginWithin)) ? new Refused(StopReason.CLAIM_TOO_OLD) : null;
     }
 
     private static @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        if (history.pause() != null) {
-            return new Refused(Reason.PAUSED, history.pause());
-        }
-        if (history.serverChanged()) {
-            return new Refused(Reason.PAUSED, LostCommits.DATABASE_CHANGED);
-        }
-        Reason stopped = Holds.refusal(refund);
-        if (stopped != null && stopped != Reason.EXCEEDS_REFUNDABLE) {
-            return new Refused(stopped);
-        }
-        Refused outside = OutsideHold.refusal(refund, stopped != null);
-        if (outside != null) {
-            return outside;
-        }
-        // Checked here, because backoff, the gate and pauses can delay a call for any time after it was decided.
-        return history.facts(refund.row).isKeyTooOld(contract, refund.now()) ? new Refused(Reason.KEY_TOO_OLD) : null;
+        // The key's age is checked here, because backoff, the gate and pauses can delay a call for any time after it
+        // was decided.
+        var route = new SendRules.Route(
+                history.pause(),
+                history.serverChanged(),
+                history.facts(refund.row).isKeyTooOld(contract, refund.now()));
+        return SendRules.refusal(route, SendFacts.refund(refund), SendFacts.payment(refund));
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
@@ -157,10 +150,10 @@ public final class FencedCalls {
             text = request.apply(refund.order());
         } catch (IllegalArgumentException e) {
             LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
-            return new Refused(Reason.PAUSED, "request_cannot_be_rendered");
+            return new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED);
         }
         if (text == null) {
-            return new Refused(Reason.PAUSED, ReviewReason.REQUEST_ALTERED.word());
+            return new Refused(StopReason.REQUEST_ALTERED);
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
@@ -203,16 +196,18 @@ public final class FencedCalls {
             LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
             return Stored.NO_REFUND;
         }
-        Duration requested = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
+        ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
+        Duration requested = notSent == null ? null : notSent.retryAfter();
         Long retryAfter = requested == null
                 ? null
                 : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
         // By claim id, because after lost commits another claim may have the same attempt number.
         PlainSql.execute(
                 refund.sql,
-                "UPDATE refund_attempts SET outcome = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
+                "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
                         + "called_at IS NOT NULL AND outcome IS NULL",
                 outcome.word(),
+                notSent == null ? null : notSent.reason().word(),
                 OutcomeColumns.detail(outcome),
                 retryAfter,
                 result.fence().claimId().toString());

@@ -5,21 +5,19 @@ import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
+import dev.refundfence.refund.SendRules;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payment;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -28,8 +26,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what stops a refund's send, and holds a refund whose cause will pass. Begin-call enforces the rule; a hold only
- * spares the claims that would be refused. A held refund is {@code ready} without a due time. Thread-safe.
+ * Holds a refund that {@link SendRules} stops for a cause that will pass. Begin-call enforces those rules; a hold only spares the claims
+ * that would be refused. A held refund is {@code ready} without a due time. Thread-safe.
  */
 public final class Holds {
     /** The {@code decision} in {@code refund_approvals} that allows a send. */
@@ -40,35 +38,10 @@ public final class Holds {
                     REVIEW_RESOLUTIONS.APPLIED_AT.isNull())
             .gt(lastTransferResolution(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
 
-    private static final Map<Reason, Hold> PASSING =
-            Map.of(Reason.DISPUTED, Hold.DISPUTED, Reason.NOT_APPROVED, Hold.APPROVAL);
-
     private final Transactions transactions;
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
-    }
-
-    /** Why no send of this refund may begin; null if one may. */
-    static @Nullable Reason refusal(LockedRefund refund) {
-        RefundHistory history = refund.history();
-        Instant lostAt = history.disputeLostAt();
-        // Even if the rest of the payment would cover it: a customer who waits for a refund often disputes that very
-        // amount.
-        if (lostAt != null && !lostAt.isBefore(refund.row.getCreatedAt())) {
-            return Reason.DISPUTE_LOST;
-        }
-        if (lacksApproval(refund)) {
-            return Reason.NOT_APPROVED;
-        }
-        if (history.disputed()) {
-            return Reason.DISPUTED;
-        }
-        // A transfer is proposed in review at the earliest, so a first claim needs no query.
-        if (refund.row.getAttempt() > 1 && hasUnapprovedTransfer(refund.sql, refund.row.getId())) {
-            return Reason.TRANSFER_UNAPPROVED;
-        }
-        return history.exceeded() ? Reason.EXCEEDS_REFUNDABLE : null;
     }
 
     /** Whether an operator has proposed {@code paid_another_way}, at any attempt, and it is neither approved nor dismissed. */
@@ -158,8 +131,7 @@ public final class Holds {
         if (NextAction.of(refund.row.getNextAction()) != NextAction.SEND) {
             return null;
         }
-        Reason reason = refusal(refund);
-        Hold hold = reason == null ? null : PASSING.get(reason);
+        Hold hold = SendRules.hold(SendFacts.refund(refund), SendFacts.payment(refund));
         return hold == null || refund.history().facts(refund.row).openSends().isEmpty() ? hold : null;
     }
 

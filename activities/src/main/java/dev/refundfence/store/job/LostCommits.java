@@ -21,9 +21,6 @@ import org.jooq.impl.DSL;
  */
 public final class LostCommits {
 
-    /** The pause reason while the tables are on a server that no operator has adopted. */
-    public static final String DATABASE_CHANGED = "database_changed";
-
     // Longer than any caller retries a request that got no response.
     private static final Duration DOUBT = Duration.ofDays(30);
 

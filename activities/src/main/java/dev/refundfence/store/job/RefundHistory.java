@@ -1,10 +1,10 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.evidence.Observation;
@@ -62,9 +62,9 @@ public record RefundHistory(
                 p.outside_minor, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
-                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.detail, a.retry_after_ms,
+                a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
                 o.id, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
-                o.verified, o.received_at, u.since
+                o.temporary_reason, o.replayed, o.verified, o.received_at, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
@@ -81,6 +81,7 @@ public record RefundHistory(
             String claimId,
             String kind,
             RefundFacts.Call call,
+            @Nullable StopReason stopReason,
             @Nullable String detail,
             Duration retryAfter) {}
 
@@ -133,10 +134,12 @@ public record RefundHistory(
                 row.getTimestamp("claimed_at").toInstant(),
                 timeOrNull(row, "called_at"),
                 row.getString("call_outcome"));
+        String stopReason = row.getString("stop_reason");
         return new Claim(
                 row.getString("claim_id"),
                 kind,
                 call,
+                stopReason == null ? null : StopReason.of(stopReason),
                 row.getString("detail"),
                 Duration.ofMillis(row.getLong("retry_after_ms")));
     }
@@ -147,7 +150,11 @@ public record RefundHistory(
                 row.getString("source"),
                 row.getObject("reply_to", Long.class),
                 OutcomeColumns.outcome(
-                        row.getString("outcome"), row.getString("provider_refund_id"), row.getString("words")),
+                        row.getString("outcome"),
+                        row.getString("provider_refund_id"),
+                        row.getString("words"),
+                        row.getString("temporary_reason"),
+                        row.getBoolean("replayed")),
                 row.getBoolean("verified"),
                 row.getTimestamp("received_at").toInstant());
     }
@@ -180,10 +187,11 @@ public record RefundHistory(
         String why = Objects.requireNonNullElse(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
-            boolean needsLookUp = why.equals(Reason.KEY_TOO_OLD.word()) || why.equals(Reason.UNREAD_EVIDENCE.word());
-            return needsLookUp
+            StopReason reason = Objects.requireNonNullElse(claim.stopReason(), StopReason.UNREACHABLE);
+            // Unknown already here, so that it is ranked as that among the other evidence.
+            return reason.effect() == StopReason.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
-                    : new ProviderOutcome.NotSent(why, claim.retryAfter());
+                    : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());
         }
         return observations.stream()
                 .filter(observation ->

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseChecks;
@@ -13,6 +14,7 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LostCommits;
+import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.util.List;
@@ -80,7 +82,7 @@ public final class ServerIdentity {
     public boolean pauseIfNew(String provider) {
         // Under the lock: otherwise a check from before the adoption could pause what an operator has just resumed.
         return transactions.run(sql -> isNew(sql, lock(sql))
-                ? ProviderControls.pauseBecause(sql, LostCommits.DATABASE_CHANGED, provider)
+                ? ProviderControls.pauseBecause(sql, StopReason.DATABASE_CHANGED.word(), provider)
                 : TransactionResult.rollBack(false));
     }
 
@@ -138,7 +140,9 @@ public final class ServerIdentity {
         sql.select(PROVIDER_CONTROLS.PROVIDER)
                 .from(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
-                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(LostCommits.DATABASE_CHANGED))
+                // An operator's pause stays, whatever its words.
+                .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
+                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(StopReason.DATABASE_CHANGED.word()))
                 .fetch(PROVIDER_CONTROLS.PROVIDER)
                 .forEach(provider -> ProviderControls.change(sql, provider, new Change(false, null), by));
         sql.update(DATABASE_IDENTITY)

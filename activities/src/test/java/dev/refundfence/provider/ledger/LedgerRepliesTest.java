@@ -21,6 +21,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.StopReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,14 +207,14 @@ class LedgerRepliesTest {
     void refused_credentials_were_not_sent(int status) {
         String refusal = problem(status, "signature_invalid");
 
-        assertThat(sent(status, refusal)).isEqualTo(new NotSent("credentials_refused"));
-        assertThat(lookedUp(status, refusal)).isEqualTo(new NotSent("credentials_refused"));
+        assertThat(sent(status, refusal)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
+        assertThat(lookedUp(status, refusal)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
     @Test
     void signature_that_the_ledger_saw_before_leaves_the_outcome_unknown() {
         assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
-        assertThat(sent(401, problem(401, "signature_expired"))).isEqualTo(new NotSent("credentials_refused"));
+        assertThat(sent(401, problem(401, "signature_expired"))).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
     @Test

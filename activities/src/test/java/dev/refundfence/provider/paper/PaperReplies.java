@@ -20,6 +20,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.StopReason;
 import java.io.IOException;
 
 /** Maps the toy provider's replies to outcomes. */
@@ -58,7 +59,7 @@ final class PaperReplies {
         }
         // Only the provider's own error proves a rejection: a proxy may have forwarded the request.
         return switch (slip.path("error").asText().equals("not today") ? reply.status() : 0) {
-            case 401, 403 -> new NotSent(NotSent.CREDENTIALS_REFUSED);
+            case 401, 403 -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             case 429 -> new NotSent("rate_limited", reply.retryAfter());
             default -> new Unknown("http_" + reply.status());
         };

@@ -16,6 +16,8 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Pending;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.StopReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +115,7 @@ class StripeRepliesTest {
         assertThat(StripeReplies.toSend(order(null), limited).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
         assertThat(sent(401, error("invalid_request_error", "api_key_expired", "")))
-                .isEqualTo(new NotSent(NotSent.CREDENTIALS_REFUSED));
+                .isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
     @ParameterizedTest
@@ -164,21 +166,21 @@ class StripeRepliesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "400, message_code, insufficient_balance_for_refund, insufficient_balance_for_refund",
-        "400, message, Insufficient funds in your Stripe balance, insufficient_balance",
-        "402, code, balance_insufficient, insufficient_balance: balance_insufficient",
-        "400, message, It has passed its 90-day refund window., refund_window_expired",
-        "400, message, pi_1 does not have a successful charge to refund., refused_for_now: payment_not_completed",
-        "404, code, resource_missing, refused_for_now: resource_missing",
-        "400, code, parameter_unknown, refused_for_now: parameter_unknown",
-        "400, code, a_new_code, a_new_code",
-        "400, message_code, a_new_code, a_new_code",
-        "400, message, A new sentence., refused_without_code"
+        "400, message_code, insufficient_balance_for_refund, insufficient_balance_for_refund, INSUFFICIENT_BALANCE",
+        "400, message, Insufficient funds in your Stripe balance, insufficient_balance, INSUFFICIENT_BALANCE",
+        "402, code, balance_insufficient, balance_insufficient, INSUFFICIENT_BALANCE",
+        "400, message, It has passed its 90-day refund window., refund_window_expired,",
+        "400, message, pi_1 does not have a successful charge to refund., payment_not_completed, REFUSED_FOR_NOW",
+        "404, code, resource_missing, resource_missing, REFUSED_FOR_NOW",
+        "400, code, parameter_unknown, parameter_unknown, REFUSED_FOR_NOW",
+        "400, code, a_new_code, a_new_code,",
+        "400, message_code, a_new_code, a_new_code,",
+        "400, message, A new sentence., refused_without_code,"
     })
     void a_refusal_keeps_stripes_own_code_or_is_named_after_its_message(
-            int status, String field, String value, String code) {
+            int status, String field, String value, String code, ReviewReason temporary) {
         String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
-        assertThat(sent(status, body)).isEqualTo(new Declined(code));
+        assertThat(sent(status, body)).isEqualTo(new Declined(code, temporary, false));
         assertThat(lookedUp(status, body)).isInstanceOf(Unknown.class);
     }
 }

@@ -216,7 +216,7 @@ class EvidenceFoldTest {
 
     @Test
     void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
-        Declined noMoney = Declined.temporary(ReviewReason.INSUFFICIENT_BALANCE, "low", false);
+        Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
         assertThat(EvidenceFold.fold(List.of(new Observation(1, "send", 1L, noMoney, true, Instant.EPOCH)), NOT_SENT))
                 .isEqualTo(NOT_SENT);
     }

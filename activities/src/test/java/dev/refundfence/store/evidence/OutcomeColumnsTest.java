@@ -59,12 +59,14 @@ class OutcomeColumnsTest {
 
     @Test
     void unknown_stored_outcome_is_an_error() {
-        assertThatThrownBy(() -> OutcomeColumns.outcome("maybe", null, null)).hasMessageContaining("maybe");
-        assertThatThrownBy(() -> OutcomeColumns.outcome("succeeded", null, null))
+        assertThatThrownBy(() -> OutcomeColumns.outcome("maybe", null, null, null, false))
+                .hasMessageContaining("maybe");
+        assertThatThrownBy(() -> OutcomeColumns.outcome("succeeded", null, null, null, false))
                 .hasMessageContaining("provider_refund_id");
     }
 
     private static ProviderOutcome back(ProviderOutcome outcome) {
-        return OutcomeColumns.outcome(outcome.word(), outcome.namedRefundId(), OutcomeColumns.detail(outcome));
+        return OutcomeColumns.outcome(
+                outcome.word(), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
     }
 }

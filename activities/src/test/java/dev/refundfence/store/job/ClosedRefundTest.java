@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -23,6 +22,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.StoreFixture;
@@ -128,7 +128,7 @@ class ClosedRefundTest {
                 .isEqualTo(NEEDS_GATE);
         Fence slow = store.claimed(job);
         store.rows.leaseIsOver(job);
-        assertThat(store.begin(slow, RECONCILE)).isEqualTo(new Refused(Reason.LEASE_TOO_SHORT));
+        assertThat(store.begin(slow, RECONCILE)).isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
     }
 
     @Test

@@ -4,7 +4,6 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.refund.NextAction.RECONCILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
@@ -16,6 +15,7 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
@@ -98,7 +98,11 @@ class EvidenceRuleTest {
         return says.equals("changed")
                 ? ProviderEvent.CHANGED
                 : OutcomeColumns.outcome(
-                        says.replace("another ", ""), says.startsWith("another") ? "pr-another" : "pr-" + job, "words");
+                        says.replace("another ", ""),
+                        says.startsWith("another") ? "pr-another" : "pr-" + job,
+                        "words",
+                        null,
+                        false);
     }
 
     @Test
@@ -150,7 +154,7 @@ class EvidenceRuleTest {
 
         store.evidenceArrived(job, StoreFixture.succeeded(fence), true);
         Fence next = store.claimed(job);
-        assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
+        assertThat(store.begin(next, RECONCILE)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
         assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.unread(job)).isEmpty();
     }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
@@ -21,6 +20,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -68,7 +68,7 @@ class FencedCallsTest {
     void begin_twice_lets_only_the_first_through() {
         Fence fence = store.held();
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(Reason.ALREADY_BEGUN));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.ALREADY_BEGUN));
     }
 
     @Test
@@ -79,7 +79,7 @@ class FencedCallsTest {
                 .toList());
         assertThat(answers).filteredOn(Begun.class::isInstance).hasSize(1);
         assertThat(answers)
-                .filteredOn(new Refused(Reason.ALREADY_BEGUN)::equals)
+                .filteredOn(new Refused(StopReason.ALREADY_BEGUN)::equals)
                 .hasSize(11);
     }
 
@@ -87,14 +87,15 @@ class FencedCallsTest {
     void sender_that_wakes_after_a_takeover_does_not_send() {
         Fence lost = store.held();
         store.takenOver(lost);
-        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new Refused(Reason.SUPERSEDED));
+        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
     }
 
     @Test
     void claim_id_that_was_never_given_begins_nothing() {
         Fence fence = store.held();
-        assertThat(store.begin(StoreFixture.foreign(fence), NextAction.SEND)).isEqualTo(new Refused(Reason.SUPERSEDED));
+        assertThat(store.begin(StoreFixture.foreign(fence), NextAction.SEND))
+                .isEqualTo(new Refused(StopReason.SUPERSEDED));
     }
 
     @Test
@@ -119,10 +120,9 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        assertThat(other.begin(send, NextAction.SEND, order -> ""))
-                .isEqualTo(new Refused(Reason.PAUSED, "wrong_account"));
+        assertThat(other.begin(send, NextAction.SEND, order -> "")).isEqualTo(new Refused(StopReason.WRONG_ACCOUNT));
         assertThat(other.begin(lookUp, NextAction.RECONCILE, order -> ""))
-                .isEqualTo(new Refused(Reason.PAUSED, "wrong_account"));
+                .isEqualTo(new Refused(StopReason.WRONG_ACCOUNT));
     }
 
     @Test
@@ -131,7 +131,8 @@ class FencedCallsTest {
         Fence lookUp = store.takenOver(store.held());
         store.rows.pauseSends(null);
         try {
-            assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(Reason.PAUSED, "sends_paused"));
+            assertThat(store.begin(send, NextAction.SEND))
+                    .isEqualTo(new Refused(StopReason.PAUSED, "paused: sends_paused"));
             assertThat(store.begin(lookUp, NextAction.RECONCILE)).isInstanceOf(Begun.class);
         } finally {
             store.rows.resumeSends();
@@ -142,7 +143,7 @@ class FencedCallsTest {
     void disputed_payment_begins_no_send_but_look_ups() {
         Fence send = store.held();
         store.rows.dispute(store.rows.job(send.jobId()).getPaymentId());
-        assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(Reason.DISPUTED));
+        assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DISPUTED));
         Fence taken = store.takenOver(send);
         assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
     }
@@ -158,7 +159,7 @@ class FencedCallsTest {
                 .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)
                 .execute());
         try {
-            assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(Reason.PAUSED, "database_changed"));
+            assertThat(store.begin(send, NextAction.SEND)).isEqualTo(new Refused(StopReason.DATABASE_CHANGED));
             assertThat(store.begin(lookUp, NextAction.RECONCILE)).isInstanceOf(Begun.class);
         } finally {
             store.rows.execute("UPDATE database_identity SET server_uuid = @@server_uuid");
@@ -171,7 +172,7 @@ class FencedCallsTest {
         Fence again = resending(new Unknown("timeout"));
         // Key life 24 h, less 2 s slack, 6 s exchange and 1 h in flight.
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82793 SECOND");
-        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(Reason.KEY_TOO_OLD));
+        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(StopReason.KEY_TOO_OLD));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82700 SECOND");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }
@@ -194,11 +195,11 @@ class FencedCallsTest {
     void lease_that_does_not_cover_the_exchange_begins_nothing() {
         Fence fence = store.held();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(Reason.LEASE_TOO_SHORT));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
         // A look-up may take three requests of six seconds each.
         Fence taken = store.takenOver(fence);
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 17 SECOND");
-        assertThat(store.begin(taken, NextAction.RECONCILE)).isEqualTo(new Refused(Reason.LEASE_TOO_SHORT));
+        assertThat(store.begin(taken, NextAction.RECONCILE)).isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
     }
 
@@ -220,7 +221,7 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, order -> "request"))
-                .isEqualTo(new Refused(Reason.CLAIM_TOO_OLD));
+                .isEqualTo(new Refused(StopReason.CLAIM_TOO_OLD));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
         assertThat(refund.reason()).isEqualTo("not sent: claim_too_old");
@@ -233,7 +234,7 @@ class FencedCallsTest {
         store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
         Fence again = store.claimed(old.jobId());
         store.answered(old, NextAction.SEND, StoreFixture.succeeded(old));
-        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
+        assertThat(store.begin(again, NextAction.SEND)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
         assertThat(store.writes.write(again).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
@@ -241,7 +242,7 @@ class FencedCallsTest {
     void unread_hint_stops_a_send_and_a_look_up_comes_next() {
         Fence fence = store.held();
         store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(Reason.UNREAD_EVIDENCE));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new Refused(StopReason.UNREAD_EVIDENCE));
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 

@@ -9,7 +9,6 @@ import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.Cause;
@@ -23,6 +22,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
@@ -156,7 +156,7 @@ class FencedWritesTest {
         RefundJobsRecord before = store.rows.job(other.jobId());
         for (long row : List.of(other.jobId(), Long.MAX_VALUE)) {
             Fence restored = new Fence(row, own.attempt(), own.claimId());
-            assertThat(store.begin(restored, SEND)).isEqualTo(new Refused(Reason.SUPERSEDED));
+            assertThat(store.begin(restored, SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
             assertThat(store.writes.write(restored)).isEqualTo(WriteAnswer.SUPERSEDED);
         }
         assertThat(store.rows.job(other.jobId())).isEqualTo(before);
@@ -251,7 +251,7 @@ class FencedWritesTest {
     void call_that_was_never_begun_is_not_sent_and_no_copy_can_begin_after_the_write() {
         Fence fence = store.held();
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(SEND);
-        assertThat(store.begin(fence, SEND)).isEqualTo(new Refused(Reason.SUPERSEDED));
+        assertThat(store.begin(fence, SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import static dev.refundfence.refund.Dispute.Status.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Decision;
@@ -17,10 +16,14 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
@@ -29,6 +32,8 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
 class HoldsTest {
@@ -92,13 +97,31 @@ class HoldsTest {
         assertThat(report(LOST)).containsExactly(job);
 
         Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.DISPUTE_LOST));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.DISPUTE_LOST));
         store.writes.write(fence);
 
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
                 .isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
+        Fence fence = store.claimed(job);
+        new ProviderControls(store.transactions)
+                .change(
+                        StoreFixture.LEDGER,
+                        new ProviderControl.Change(true, null),
+                        new ProviderControl.By("ann", words.word()));
+        store.begin(fence, NextAction.SEND);
+
+        RefundStatus refund = store.writes.write(fence).refund();
+
+        assertThat(refund.state()).isEqualTo(RefundState.READY);
+        assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
+        assertThat(refund.reason()).isEqualTo("not sent: paused: " + words.word());
     }
 
     @Test
@@ -111,7 +134,7 @@ class HoldsTest {
         report(LOST);
 
         Fence resend = store.claimed(job);
-        assertThat(store.begin(resend, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.DISPUTE_LOST));
+        assertThat(store.begin(resend, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.DISPUTE_LOST));
         assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
     }
 
@@ -126,7 +149,7 @@ class HoldsTest {
                 "ann"));
 
         Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(Reason.EXCEEDS_REFUNDABLE));
+        assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);
         store.writes.write(fence);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("exceeds_refundable");

@@ -5,12 +5,12 @@ import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.refund.BeginAnswer.Reason;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
@@ -136,7 +136,7 @@ class ProviderControlsTest {
         assertThat(store.rows.job(ready).getNextAction()).isEqualTo("reconcile");
         // The claim that was given before may have called on the old server.
         assertThat(store.calls.begin(held, NextAction.SEND, order -> "{}"))
-                .isEqualTo(new Refused(Reason.ALREADY_BEGUN));
+                .isEqualTo(new Refused(StopReason.ALREADY_BEGUN));
         assertThat(store.writes.write(held).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
@@ -218,6 +218,18 @@ class ProviderControlsTest {
                 .containsExactly("refund-fence: database_changed", "ada: the provider asked for it");
         // A look that began before the adoption comes too late to pause.
         assertThat(server.pauseIfNew("ledger-four")).isFalse();
+    }
+
+    @Test
+    void adoption_leaves_an_operators_pause_whatever_its_words() {
+        switches.change(
+                "ledger-five",
+                new ProviderControl.Change(true, null),
+                new ProviderControl.By("ann", "database_changed"));
+
+        server.adopt(ADA);
+
+        assertThat(switches.of("ledger-five").sendsPaused()).isTrue();
     }
 
     private static void serverIsAnother() {

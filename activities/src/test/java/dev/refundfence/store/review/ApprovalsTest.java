@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.refund.StopReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -140,7 +141,7 @@ class ApprovalsTest {
         store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
 
         assertThat(store.begin(fence, NextAction.SEND))
-                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.NOT_APPROVED));
+                .isEqualTo(new BeginAnswer.Refused(StopReason.NOT_APPROVED));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BookAudit;
@@ -137,8 +138,7 @@ public class PaidAnotherWayTest {
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 
         Fence send = store.claimed(job);
-        assertThat(store.begin(send, NextAction.SEND))
-                .isEqualTo(new BeginAnswer.Refused(BeginAnswer.Reason.TRANSFER_UNAPPROVED));
+        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.TRANSFER_UNAPPROVED);
         store.writes.write(send);
         assertThat(alerts()).containsExactly(OpenReview.TRANSFER_UNAPPROVED);
 

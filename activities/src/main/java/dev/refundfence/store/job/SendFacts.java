@@ -1,0 +1,76 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SendRules;
+import dev.refundfence.refund.StopReason;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.OutsideMoney;
+import java.time.Instant;
+import java.util.List;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what {@link SendRules} decides on. For the usual refund that takes no statement besides those of its lock. */
+final class SendFacts {
+
+    private SendFacts() {}
+
+    static SendRules.Refund refund(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        return new SendRules.Refund(
+                row.getAmountMinor(),
+                row.getCreatedAt(),
+                Holds.lacksApproval(refund),
+                // A transfer is proposed in review at the earliest, so a first claim needs no query.
+                row.getAttempt() > 1 && Holds.hasUnapprovedTransfer(refund.sql, row.getId()),
+                refund.history().hasOutsideMoney() ? overruledAt(refund) : null);
+    }
+
+    static SendRules.Payment payment(LockedRefund refund) {
+        RefundHistory history = refund.history();
+        return new SendRules.Payment(
+                history.disputed(),
+                history.disputeLostAt(),
+                history.exceeded(),
+                history.hasOutsideMoney() ? outsideRefunds(refund) : List.of());
+    }
+
+    private static List<SendRules.OutsideRefund> outsideRefunds(LockedRefund refund) {
+        return refund.sql
+                .selectFrom(OUTSIDE_MONEY)
+                .where(OutsideMoney.of(refund.row.getScope(), refund.row.getPaymentId()))
+                .and(OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.REFUND.word()))
+                .and(OutsideMoney.COUNTS)
+                .orderBy(OUTSIDE_MONEY.ID)
+                .fetch(row -> new SendRules.OutsideRefund(
+                        row.getReference(),
+                        row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
+                        row.getCountedMinor(),
+                        row.getCountedAt(),
+                        row.getState().equals(OutsideMoney.State.REPORTED.word())));
+    }
+
+    /**
+     * When the newest review for this cause was opened that operators answered with a send; null if there is none. Another
+     * review's send does not count, because its operators were not shown the outside refund.
+     */
+    private static @Nullable Instant overruledAt(LockedRefund refund) {
+        return refund.sql
+                .select(DSL.max(REFUND_ATTEMPTS.ENDED_AT))
+                .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.JOB_ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .and(REFUND_ATTEMPTS.ATTEMPT.eq(REVIEW_RESOLUTIONS.ATTEMPT))
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()))
+                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Cause.SEND_AGAIN.word()))
+                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.STOP_REASON.eq(StopReason.REFUNDED_OUTSIDE.word()))
+                .fetchSingle()
+                .value1();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.refundfence.refund;
+
+import dev.refundfence.refund.BeginAnswer.Refused;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says whether a refund's money may leave now. It is a pure function of facts that begin-call reads under the refund's lock, and the
+ * first rule that applies decides. The {@link StopReason} then says whether the refund waits, goes to review or fails. All times are
+ * database time.
+ */
+public final class SendRules {
+
+    private SendRules() {}
+
+    /**
+     * What stands between us and the provider.
+     *
+     * @param pause an operator's words for why sends are paused; null if they are not
+     * @param serverChanged whether the database is on a server that no operator has adopted
+     * @param keyTooOld whether an earlier send is in doubt and the provider may have forgotten its key
+     */
+    public record Route(@Nullable String pause, boolean serverChanged, boolean keyTooOld) {}
+
+    /**
+     * The refund that would be sent.
+     *
+     * @param amountMinor minor units of the payment's currency
+     * @param lacksApproval whether it needs an approval and has none
+     * @param transferUnapproved whether an operator says that it was paid another way, and no second one has answered
+     * @param overruledAt when the newest review about an outside refund was opened that operators answered with a send; null if none
+     */
+    public record Refund(
+            long amountMinor,
+            Instant acceptedAt,
+            boolean lacksApproval,
+            boolean transferUnapproved,
+            @Nullable Instant overruledAt) {}
+
+    /**
+     * Its payment.
+     *
+     * @param disputeLostAt when we learnt of its newest lost dispute; null if it has none
+     * @param exceeded whether its open refunds and what was given back add up to more than was captured
+     * @param outsideRefunds those that count against its balance, the oldest first
+     */
+    public record Payment(
+            boolean disputed, @Nullable Instant disputeLostAt, boolean exceeded, List<OutsideRefund> outsideRefunds) {
+
+        /** Takes a copy. */
+        public Payment {
+            outsideRefunds = List.copyOf(outsideRefunds);
+        }
+    }
+
+    /**
+     * A refund of the payment that we did not order, such as one from the provider's dashboard.
+     *
+     * @param reference the provider's id
+     * @param amount as reported; null if unknown
+     * @param countedMinor what it takes from the balance, in minor units of the payment's currency
+     * @param countedAt since when it does
+     * @param awaitsLookUp whether only a hint shows it so far
+     */
+    public record OutsideRefund(
+            String reference, @Nullable Money amount, long countedMinor, Instant countedAt, boolean awaitsLookUp) {}
+
+    /** Why the send may not begin; null if it may. */
+    public static @Nullable Refused refusal(Route route, Refund refund, Payment payment) {
+        if (route.pause() != null) {
+            return new Refused(StopReason.PAUSED, "paused: " + route.pause());
+        }
+        // Before anything that ends the refund: its send may be among the lost commits.
+        if (route.serverChanged()) {
+            return new Refused(StopReason.DATABASE_CHANGED);
+        }
+        Refused refusal = refusal(refund, payment);
+        return refusal == null && route.keyTooOld() ? new Refused(StopReason.KEY_TOO_OLD) : refusal;
+    }
+
+    /** The hold of a refund whose send is stopped by something that will pass and will wake it; else null. */
+    public static @Nullable Hold hold(Refund refund, Payment payment) {
+        Refused refusal = refusal(refund, payment);
+        StopReason reason = refusal == null ? null : refusal.reason();
+        if (reason == StopReason.NOT_APPROVED) {
+            return Hold.APPROVAL;
+        }
+        return reason == StopReason.DISPUTED ? Hold.DISPUTED : null;
+    }
+
+    private static @Nullable Refused refusal(Refund refund, Payment payment) {
+        // Even if the rest of the payment would cover it: a customer who waits for a refund often disputes that very
+        // amount.
+        if (payment.disputeLostAt() != null && !payment.disputeLostAt().isBefore(refund.acceptedAt())) {
+            return new Refused(StopReason.DISPUTE_LOST);
+        }
+        if (refund.lacksApproval()) {
+            return new Refused(StopReason.NOT_APPROVED);
+        }
+        if (payment.disputed()) {
+            return new Refused(StopReason.DISPUTED);
+        }
+        if (refund.transferUnapproved()) {
+            return new Refused(StopReason.TRANSFER_UNAPPROVED, "it may have been paid another way");
+        }
+        List<OutsideRefund> suspects = payment.outsideRefunds().stream()
+                .filter(other -> payment.exceeded() || mayHavePaid(other, refund))
+                .toList();
+        // A hint may be about one of our own refunds, or false. That must not cost an operator's time.
+        if (suspects.stream().anyMatch(OutsideRefund::awaitsLookUp)) {
+            return new Refused(
+                    StopReason.OUTSIDE_REPORTED, "another refund of this payment was reported and is being looked up");
+        }
+        // Which of the payment's refunds is the one that was already given back is for a person to say.
+        if (payment.exceeded()) {
+            return new Refused(
+                    StopReason.EXCEEDS_REFUNDABLE,
+                    "money was given back in another way meanwhile, and too little of the payment is left");
+        }
+        return suspects.isEmpty() ? null : refundedOutside(suspects.getLast());
+    }
+
+    // The caller cannot have known of an outside refund that we learnt of after it asked.
+    private static boolean mayHavePaid(OutsideRefund other, Refund refund) {
+        boolean overruled = refund.overruledAt() != null && !other.countedAt().isAfter(refund.overruledAt());
+        return !overruled
+                && (other.countedMinor() == refund.amountMinor()
+                        || !other.countedAt().isBefore(refund.acceptedAt()));
+    }
+
+    private static Refused refundedOutside(OutsideRefund other) {
+        String amount = other.amount() == null ? "money" : other.amount().toString();
+        return new Refused(
+                StopReason.REFUNDED_OUTSIDE,
+                amount + " of this payment was refunded elsewhere, as " + other.reference());
+    }
+}
