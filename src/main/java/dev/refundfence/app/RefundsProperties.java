@@ -255,7 +255,7 @@ public record RefundsProperties(
     /**
      * Which of callers' refunds an operator must approve before they are sent.
      *
-     * @param above the amount in minor units above which a refund needs an approval, by currency; an unlisted currency needs none
+     * @param above the minor units of one payment that may be refunded without an approval, by currency; once any is set, an unlisted currency has none
      */
     public record Approval(@DefaultValue Map<String, Long> above) {
 

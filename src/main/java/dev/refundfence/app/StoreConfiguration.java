@@ -66,7 +66,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    RefundIntake refundIntake(Transactions transactions, Providers providers, RefundsProperties properties) {
+    DailyLimits dailyLimits(RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
             limits.put(scope, client.limits());
@@ -75,10 +75,16 @@ class StoreConfiguration {
                 LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
             }
         });
+        return new DailyLimits(limits);
+    }
+
+    @Bean
+    RefundIntake refundIntake(
+            Transactions transactions, Providers providers, DailyLimits limits, RefundsProperties properties) {
         return new RefundIntake(
                 transactions,
                 contracts(providers),
-                new DailyLimits(limits),
+                limits,
                 properties.approval().above());
     }
 
@@ -161,8 +167,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    Approvals approvals(Transactions transactions) {
-        return new Approvals(transactions);
+    Approvals approvals(Transactions transactions, DailyLimits limits) {
+        return new Approvals(transactions, limits);
     }
 
     @Bean

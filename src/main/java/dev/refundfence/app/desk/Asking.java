@@ -40,8 +40,8 @@ final class Asking {
             case "payment_disputed" -> "The payment is disputed, and accepts no refund until that ends.";
             case "operation_key_conflict" ->
                 "Its key was already used for a different refund. A new refund needs a new key.";
-            case "daily_limit_exceeded" ->
-                "This is more than the shop may still refund today (UTC). Ask again tomorrow.";
+            case "balance_undecided" ->
+                "This is more than is left of the payment for now: another refund awaits its approval or is being looked up.";
             default -> ErrorPages.sentence(String.valueOf(result.detail()));
         };
     }

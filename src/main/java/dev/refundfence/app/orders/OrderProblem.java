@@ -18,6 +18,7 @@ enum OrderProblem implements ProblemCode {
     AMOUNT_INVALID(422, "Amount invalid"),
     PAYMENT_DISPUTED(422, "Payment disputed"),
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
+    BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
     ALREADY_BEGUN(409, "Refund already begun"),

@@ -117,6 +117,11 @@ public final class ApprovalService {
             case OWN_REQUEST ->
                 throw new ProblemException(
                         OperatorProblem.OWN_REQUEST, "another person must approve what you asked for");
+            case OVER_DAILY_LIMIT ->
+                throw new ProblemException(
+                        OperatorProblem.DAILY_LIMIT_EXCEEDED,
+                        "this would take " + key.scope() + " over its daily limit (refunds.clients." + key.scope()
+                                + ".limits); approve it after 00:00 UTC, or when the limit is raised");
             case IN_PROGRESS ->
                 throw new ProblemException(
                         OperatorProblem.TOO_EARLY,

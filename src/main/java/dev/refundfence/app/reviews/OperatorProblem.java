@@ -26,6 +26,7 @@ enum OperatorProblem implements ProblemCode {
     KEY_TOO_OLD(409, "Key too old"),
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
     PROVIDER_UNKNOWN(409, "Provider unknown"),
+    DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
     DATABASE_CHANGED(409, "Database changed"),
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 

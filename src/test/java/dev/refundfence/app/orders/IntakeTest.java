@@ -162,6 +162,7 @@ class IntakeTest {
                 "'w/1'|''|400 body_invalid",
                 "'w/1'|'no-slash'|400 body_invalid",
                 "}|,'provider_account':'my account'}|400 body_invalid",
+                "}|,'provider_account':'acct_seller17/test'}|422 provider_unknown",
                 "}|,'colour':'red'}|400 body_invalid",
                 "'provider':'ledger',||400 body_invalid",
             })

@@ -42,7 +42,7 @@ class ApprovalsApiTest {
                 .containsExactly(
                         "accepted -",
                         "refused operation_key_repeated",
-                        "refused exceeds_refundable",
+                        "refused balance_undecided",
                         "refused idempotency_key_invalid",
                         "accepted -");
         assertThat(preview.body().path("accepted_minor").toString()).isEqualTo("{\"TWD\":1000}");

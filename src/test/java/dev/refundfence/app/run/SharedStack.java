@@ -4,6 +4,7 @@ import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.refund.Money;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -73,7 +74,14 @@ final class SharedStack {
                         .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
+                        // With one approval limit, every currency needs one. Only that of CHF is ever reached.
                         .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
+                        .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_GBP", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_INR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_JPY", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")

@@ -10,7 +10,7 @@ public enum PaymentRefusal {
     SIGNATURE_MISSING,
     /** The signature does not match this payment under any of the scope's secrets. */
     SIGNATURE_INVALID,
-    /** No provider of this name is configured. */
+    /** No provider of this name is configured, or it is configured with another account. */
     PROVIDER_UNKNOWN,
     /** The currency is not an upper-case ISO 4217 code. */
     CURRENCY_INVALID,

@@ -26,6 +26,8 @@ public enum RefusalCode {
     PAYMENT_DISPUTED,
     /** More than is left of the payment. Stored: the same request is always refused. */
     EXCEEDS_REFUNDABLE,
+    /** It would fit without a refund that awaits its approval, or one that is reported and not confirmed. Not stored. */
+    BALANCE_UNDECIDED,
     /** More than the caller may still refund today (UTC) in this currency. Not stored. */
     DAILY_LIMIT_EXCEEDED;
 
@@ -52,14 +54,20 @@ public enum RefusalCode {
                     AMOUNT_INVALID,
                     SIGNATURE_MISSING,
                     SIGNATURE_INVALID,
+                    BALANCE_UNDECIDED,
                     DAILY_LIMIT_EXCEEDED -> false;
         };
     }
 
-    /** Whether the same order may be accepted later: once the payment is registered, a setting is fixed, or the day is over. */
+    /** Whether the same order may be accepted later: once the payment is registered, a setting is fixed, the balance is decided, or the day is over. */
     public boolean isTemporary() {
         return switch (this) {
-            case SIGNATURE_MISSING, SIGNATURE_INVALID, PAYMENT_UNKNOWN, PROVIDER_UNKNOWN, DAILY_LIMIT_EXCEEDED -> true;
+            case SIGNATURE_MISSING,
+                    SIGNATURE_INVALID,
+                    PAYMENT_UNKNOWN,
+                    PROVIDER_UNKNOWN,
+                    BALANCE_UNDECIDED,
+                    DAILY_LIMIT_EXCEEDED -> true;
             case IDEMPOTENCY_KEY_INVALID,
                     NOT_FOUND,
                     BODY_INVALID,

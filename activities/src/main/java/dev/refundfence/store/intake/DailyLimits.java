@@ -10,14 +10,13 @@ import dev.refundfence.schema.tables.records.DailyTotalsRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a
- * stolen secret. A refund counts on the day it is accepted, however it ends.
+ * stolen secret. A refund counts on the day it is accepted, however it ends; an operator's counts on the day of its approval.
  *
  * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no
  *     other currency
@@ -29,16 +28,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
-    AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
-        return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
-    }
-
-    /** What {@link #count} would say if today's total were {@code earlier} minor units. */
-    AcceptAnswer.@Nullable Refused preview(RefundRequest request, long earlier) {
-        return refusal(request, () -> earlier + request.amount().minor());
-    }
-
-    private AcceptAnswer.@Nullable Refused refusal(RefundRequest request, LongSupplier totalWithIt) {
+    public AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
         String scope = request.key().scope().value();
         Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
         if (limits.isEmpty()) {
@@ -46,7 +36,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && totalWithIt.getAsLong() <= limit.minor()
+        return amount.minor() <= limit.minor() && add(sql, scope, amount, now) <= limit.minor()
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
@@ -69,7 +59,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         return total(sql, scope, amount.currency(), now);
     }
 
-    static long total(DSLContext sql, String scope, String currency, Instant now) {
+    private static long total(DSLContext sql, String scope, String currency, Instant now) {
         return sql.fetchOptional(
                         DAILY_TOTALS,
                         DAILY_TOTALS.SCOPE.eq(scope),

@@ -13,6 +13,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.HashMap;
@@ -22,31 +23,29 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Predicts what {@link RefundIntake} would answer to a series of requests with different keys. It stores and locks nothing, so
+ * Predicts what {@link RefundIntake} would answer to an operator's requests with different keys. It stores and locks nothing, so
  * the real answers may differ. Not thread-safe.
  */
 public final class IntakePreview {
     private final Function<String, @Nullable ProviderContract> contracts;
-    private final DailyLimits limits;
     private final Map<RefundKey, AcceptAnswer> stored = new HashMap<>();
     // By scope and payment.
     private final Map<List<String>, PaymentsRecord> payments = new HashMap<>();
     // The minor units that earlier requests would have taken, by scope and payment.
     private final Map<List<String>, Long> ofPayments = new HashMap<>();
-    // The minor units accepted today and by earlier requests, by scope and currency.
-    private final Map<List<String>, Long> ofToday = new HashMap<>();
+    // See Balances.undecided; by scope and payment.
+    private final Map<List<String>, Long> undecided = new HashMap<>();
 
     /** Reads what the answers to these requests need, in a few statements for each scope. */
     IntakePreview(
             Transactions transactions,
             Function<String, @Nullable ProviderContract> contracts,
-            DailyLimits limits,
             List<RefundRequest> requests) {
         this.contracts = contracts;
-        this.limits = limits;
         requests.stream()
                 .collect(Collectors.groupingBy(request -> request.key().scope().value()))
                 .forEach((scope, own) -> transactions.read(sql -> read(sql, scope, own)));
@@ -63,17 +62,12 @@ public final class IntakePreview {
                     Jobs.key(row),
                     RefundIntake.replay(sql, row, Objects.requireNonNull(byKey.get(row.getOperationKey())), () -> now));
         }
-        sql.fetch(
-                        PAYMENTS,
-                        PAYMENTS.SCOPE.eq(scope),
-                        PAYMENTS.PAYMENT_ID.in(
-                                requests.stream().map(RefundRequest::paymentId).toList()))
+        List<String> paymentIds =
+                requests.stream().map(RefundRequest::paymentId).toList();
+        sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds))
                 .forEach(row -> payments.put(List.of(scope, row.getPaymentId()), row));
-        requests.stream()
-                .map(request -> request.amount().currency())
-                .distinct()
-                .forEach(currency ->
-                        ofToday.put(List.of(scope, currency), DailyLimits.total(sql, scope, currency, now)));
+        Balances.undecided(sql, scope, paymentIds, DSL.noCondition())
+                .forEach((paymentId, minor) -> undecided.put(List.of(scope, paymentId), minor));
         return true;
     }
 
@@ -81,33 +75,35 @@ public final class IntakePreview {
     public @Nullable AcceptAnswer next(RefundRequest request) {
         String scope = request.key().scope().value();
         List<String> payment = List.of(scope, request.paymentId());
-        List<String> today = List.of(scope, request.amount().currency());
         AcceptAnswer answer = stored.containsKey(request.key())
                 ? stored.get(request.key())
                 : answer(
                         request,
                         payments.get(payment),
                         ofPayments.getOrDefault(payment, 0L),
-                        ofToday.getOrDefault(today, 0L));
+                        undecided.getOrDefault(payment, 0L));
         if (answer == null) {
             ofPayments.merge(payment, request.amount().minor(), Long::sum);
-            ofToday.merge(today, request.amount().minor(), Long::sum);
         }
         return answer;
     }
 
     private @Nullable AcceptAnswer answer(
-            RefundRequest request, @Nullable PaymentsRecord row, long reserved, long countedToday) {
+            RefundRequest request, @Nullable PaymentsRecord row, long reserved, long undecidedMinor) {
         return switch (RequestValidation.of(request, row, row == null ? null : contracts.apply(row.getProvider()))) {
             case RequestValidation.Invalid invalid -> invalid.answer();
             case RequestValidation.Valid valid -> {
                 StoredPayment payment = StoredPayment.of(valid.payment());
                 if (payment.disputed()) {
-                    yield RefundIntake.storedRefusal(RefusalCode.PAYMENT_DISPUTED);
+                    yield RefundIntake.balanceRefusal(RefusalCode.PAYMENT_DISPUTED);
                 }
+                // The earlier requests would await an approval, so they make no refusal final.
                 yield reserved + request.amount().minor() > payment.refundableMinor()
-                        ? RefundIntake.storedRefusal(RefusalCode.EXCEEDS_REFUNDABLE)
-                        : limits.preview(request, countedToday);
+                        ? RefundIntake.balanceRefusal(Balances.refusal(
+                                valid.payment(),
+                                undecidedMinor,
+                                request.amount().minor()))
+                        : null;
             }
         };
     }

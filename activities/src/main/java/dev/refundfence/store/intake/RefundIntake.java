@@ -11,6 +11,7 @@ import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
@@ -73,7 +74,8 @@ public final class RefundIntake {
     /**
      * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
      *
-     * @param approvalAbove the minor units above which a refund needs an approval, by upper-case currency; no limit if unlisted
+     * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is
+     *     empty there is no limit; otherwise the limit of an unlisted currency is zero
      */
     public RefundIntake(
             Transactions transactions,
@@ -88,7 +90,7 @@ public final class RefundIntake {
 
     /**
      * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a
-     * dispute or for too little balance is stored as a failed refund without a reservation. Idempotent, also after a
+     * dispute or for too little balance is stored as a failed refund without a reservation, unless the balance is still undecided. Idempotent, also after a
      * {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(RefundRequest request) {
@@ -129,12 +131,12 @@ public final class RefundIntake {
 
     /** Starts a dry run of these requests. */
     public IntakePreview preview(List<RefundRequest> requests) {
-        return new IntakePreview(transactions, contracts, limits, requests);
+        return new IntakePreview(transactions, contracts, requests);
     }
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
         try {
-            return storeOrRefuse(request, operator);
+            return storeOrRefuse(request, operator, operator != null || isAboveApprovalLimit(request.amount()));
         } catch (DuplicateKeyException taken) {
             // Insert first: two SELECT ... FOR UPDATE of a missing row deadlock.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -158,12 +160,26 @@ public final class RefundIntake {
         });
     }
 
-    private AcceptAnswer storeOrRefuse(RefundRequest request, @Nullable String operator) {
+    private AcceptAnswer storeOrRefuse(RefundRequest request, @Nullable String operator, boolean needsApproval) {
         try {
-            return transactions.run(sql -> store(sql, request, operator, null));
+            return transactions.run(sql -> store(sql, request, operator, needsApproval, null));
+        } catch (ApprovalNeededException together) {
+            // From the start, because the application may not change approval_required in a row that it has inserted.
+            return storeOrRefuse(request, operator, true);
         } catch (Balances.NotReservedException refused) {
-            return transactions.run(sql -> store(sql, request, operator, refused.code));
+            return refused.code.isStored()
+                    ? transactions.run(sql -> store(sql, request, operator, false, refused.code))
+                    : balanceRefusal(refused.code);
         }
+    }
+
+    /** With the payment's other refunds, this one is above the approval limit. Rolls the transaction back. */
+    private static final class ApprovalNeededException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private boolean isAboveApprovalLimit(Money amount) {
+        return !approvalAbove.isEmpty() && amount.minor() > approvalAbove.getOrDefault(amount.currency(), 0L);
     }
 
     private record Found(PaymentsRecord payment, Instant now, String firstAction) {
@@ -176,7 +192,11 @@ public final class RefundIntake {
     }
 
     private TransactionResult<AcceptAnswer> store(
-            DSLContext sql, RefundRequest request, @Nullable String operator, @Nullable RefusalCode refusal) {
+            DSLContext sql,
+            RefundRequest request,
+            @Nullable String operator,
+            boolean needsApproval,
+            @Nullable RefusalCode refusal) {
         Found found = PlainSql.query(
                 sql, FIND_PAYMENT, Found::read, request.key().scope().value(), request.paymentId());
         PaymentsRecord payment = found == null ? null : found.payment();
@@ -206,13 +226,18 @@ public final class RefundIntake {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);
             Transitions.insert(sql, row, Cause.REFUSED);
-            return TransactionResult.commit(storedRefusal(refusal));
+            return TransactionResult.commit(balanceRefusal(refusal));
         }
-        if (operator != null || row.getAmountMinor() > approvalAbove.getOrDefault(row.getCurrency(), Long.MAX_VALUE)) {
+        if (needsApproval) {
             Holds.requireApproval(row, operator);
         }
         Transitions.insert(sql, row, Cause.ACCEPTED);
-        Refused overLimit = limits.count(sql, request, row.getCreatedAt());
+        // The reservation has locked the payment, so refunds that come at once see each other here.
+        if (!needsApproval && !approvalAbove.isEmpty() && isAboveApprovalLimit(Balances.withoutApproval(sql, row))) {
+            throw new ApprovalNeededException();
+        }
+        // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
+        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
@@ -263,18 +288,23 @@ public final class RefundIntake {
                         REFUND_TRANSITIONS.JOB_ID.eq(stored.getId()),
                         REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
         return refused
-                ? storedRefusal(RefusalCode.of(stored.getFailureCode()))
+                ? balanceRefusal(RefusalCode.of(stored.getFailureCode()))
                 : new AlreadyAccepted(Jobs.status(stored, now.get()));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    static Refused storedRefusal(RefusalCode code) {
-        return new Refused(
-                code,
-                code == RefusalCode.PAYMENT_DISPUTED
-                        ? "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
-                                + " a later refund needs a new key"
-                        : "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
-                                + " needs a new key");
+    static Refused balanceRefusal(RefusalCode code) {
+        String message = switch (code) {
+            case PAYMENT_DISPUTED ->
+                "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
+                        + " a later refund needs a new key";
+            case BALANCE_UNDECIDED ->
+                "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is"
+                        + " reported and not confirmed; nothing was stored: ask again later with the same key";
+            default ->
+                "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
+                        + " needs a new key";
+        };
+        return new Refused(code, message);
     }
 }

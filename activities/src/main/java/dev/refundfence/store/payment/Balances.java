@@ -1,7 +1,10 @@
 package dev.refundfence.store.payment;
 
+import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
@@ -12,9 +15,15 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record2;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -70,16 +79,59 @@ public final class Balances {
             return;
         }
         // The reason is read under the payment's lock. By then another refund may have freed its amount.
-        if (sql.selectFrom(PAYMENTS)
+        PaymentsRecord payment = sql.selectFrom(PAYMENTS)
                 .where(is(job.getScope(), job.getPaymentId()))
                 .forUpdate()
-                .fetchSingle()
-                .getDisputed()) {
+                .fetchSingle();
+        if (payment.getDisputed()) {
             throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
         }
         if (!tryToReserve(sql, job)) {
-            throw new NotReservedException(RefusalCode.EXCEEDS_REFUNDABLE);
+            long undecided = undecided(sql, job.getScope(), List.of(job.getPaymentId()), REFUND_JOBS.ID.ne(job.getId()))
+                    .getOrDefault(job.getPaymentId(), 0L);
+            throw new NotReservedException(refusal(payment, undecided, job.getAmountMinor()));
         }
+    }
+
+    /** Why an amount that does not fit is refused: for good only if it would not fit even without what is {@link #undecided}. */
+    public static RefusalCode refusal(PaymentsRecord payment, long undecidedMinor, long amountMinor) {
+        long taken = payment.getReservedMinor() + payment.getRefundedMinor() + payment.getOutsideMinor();
+        return taken - undecidedMinor + amountMinor <= payment.getCapturedMinor()
+                ? RefusalCode.BALANCE_UNDECIDED
+                : RefusalCode.EXCEEDS_REFUNDABLE;
+    }
+
+    /**
+     * The minor units that lower these payments' balances on one person's or one message's word alone: refunds among {@code jobs} that
+     * await an approval, and outside refunds that no look-up has confirmed. By payment id; payments without any are missing.
+     */
+    public static Map<String, Long> undecided(
+            DSLContext sql, String scope, Collection<String> paymentIds, Condition jobs) {
+        var unapproved = DSL.select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.AMOUNT_MINOR)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(paymentIds), jobs)
+                .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
+                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                // A rejection closes the refund, so a decision about an open one is an approval.
+                .andNotExists(DSL.selectOne().from(REFUND_APPROVALS).where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)));
+        var unconfirmed = DSL.select(OUTSIDE_MONEY.PAYMENT_ID, OUTSIDE_MONEY.COUNTED_MINOR)
+                .from(OUTSIDE_MONEY)
+                .where(OUTSIDE_MONEY.SCOPE.eq(scope), OUTSIDE_MONEY.PAYMENT_ID.in(paymentIds))
+                .and(OUTSIDE_MONEY.STATE.in(OutsideMoney.State.REPORTED.word(), OutsideMoney.State.UNCONFIRMED.word()));
+        return sql.fetch(unapproved.unionAll(unconfirmed)).stream()
+                .collect(Collectors.toMap(Record2::value1, Record2::value2, Long::sum));
+    }
+
+    /** The sum of the open and the succeeded refunds of this refund's payment that need no approval. */
+    public static Money withoutApproval(DSLContext sql, RefundJobsRecord job) {
+        Long minor = PlainSql.query(
+                sql,
+                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE scope = ?"
+                        + " AND payment_id = ? AND NOT approval_required AND (closed_at IS NULL OR state = 'succeeded')",
+                row -> row.getLong(1),
+                job.getScope(),
+                job.getPaymentId());
+        return new Money(Objects.requireNonNull(minor), job.getCurrency());
     }
 
     private static boolean tryToReserve(DSLContext sql, RefundJobsRecord job) {

@@ -89,7 +89,7 @@ public final class Payments {
             }
         }
 
-        /** The provider's payment id or the currency is invalid; {@code fault} says why. Nothing was stored. */
+        /** The account, the provider's payment id or the currency is invalid; {@code fault} says why. Nothing was stored. */
         record Malformed(PaymentRefusal code, String fault) implements RegisterAnswer {}
 
         /** No provider of this name is configured here. Nothing was stored. */

@@ -60,6 +60,15 @@ public final class Registrations {
         }
         String account =
                 request.at().account() == null ? configured : request.at().account();
+        if (!account.equals(configured)) {
+            // Its refunds would wait for ever, because no worker could send them.
+            return knownOr(
+                    request,
+                    new RegisterAnswer.Malformed(
+                            PaymentRefusal.PROVIDER_UNKNOWN,
+                            "provider_account: the only account at " + provider + " that is configured here is "
+                                    + configured + "; name that one, or leave the field out"));
+        }
         RegisterAnswer answer = payments.register(payment(request, account));
         return answer instanceof RegisterAnswer.Conflict conflict && isTheSame(request, conflict.stored())
                 ? new RegisterAnswer.Same(conflict.stored())

@@ -12,6 +12,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
@@ -36,8 +37,15 @@ public final class Approvals {
     public static final String REJECTED = "rejected";
 
     private final Transactions transactions;
+    private final DailyLimits limits;
 
+    /** Without daily limits. */
     public Approvals(Transactions transactions) {
+        this(transactions, new DailyLimits(Map.of()));
+    }
+
+    public Approvals(Transactions transactions, DailyLimits limits) {
+        this.limits = limits;
         this.transactions = transactions;
     }
 
@@ -107,6 +115,8 @@ public final class Approvals {
         NOT_WAITING,
         /** The approver asked for this refund. */
         OWN_REQUEST,
+        /** An operator asked for it, and it would take its caller over the daily limit. */
+        OVER_DAILY_LIMIT,
         /** It cannot be rejected now: it is being looked up, or may have been sent. */
         IN_PROGRESS
     }
@@ -174,7 +184,9 @@ public final class Approvals {
             }
             insert(refund, new Decided(Holds.APPROVED, operator, null, digest, refund.now()));
             Holds.update(refund);
-            return Answer.APPLIED;
+            boolean isOverLimit = refund.row.getRequestedBy() != null
+                    && limits.count(refund.sql, Jobs.request(refund.row), refund.now()) != null;
+            return isOverLimit ? Answer.OVER_DAILY_LIMIT : Answer.APPLIED;
         });
     }
 

@@ -39,22 +39,22 @@ class LateRaceTest {
             verifying          | begin       | begun   | claim       | busy            | succeeded 2 | 1 | 1500
             verifying          | begin       | begun   | observe     | matched         | succeeded 2 | 2 | 1500
             verifying          | observe     | matched | begin       | begun           | succeeded 2 | 2 | 1500
-            verifying          | begin       | begun   | bounce      | applied         | returned 2  | 0 | 0
-            verifying          | bounce      | applied | begin       | superseded      | returned 2  | 0 | 0
+            verifying          | begin       | begun   | return      | applied         | returned 2  | 0 | 0
+            verifying          | return      | applied | begin       | superseded      | returned 2  | 0 | 0
             verifying          | begin       | begun   | unconfirmed | applied         | succeeded 2 | 1 | 1500
             verifying          | unconfirmed | applied | begin       | superseded      | succeeded 2 | 1 | 1500
-            verifying          | bounce      | applied | bounce      | already_applied | returned 2  | 0 | 0
-            verifying          | bounce      | applied | claim       | closed          | returned 2  | 0 | 0
-            verifying          | bounce      | applied | observe     | matched         | returned 2  | 0 | 0
-            verifying          | observe     | matched | bounce      | applied         | returned 2  | 0 | 0
-            verifying          | bounce      | applied | unconfirmed | already_applied | returned 2  | 0 | 0
-            verifying          | unconfirmed | applied | bounce      | already_applied | succeeded 2 | 1 | 1500
+            verifying          | return      | applied | return      | already_applied | returned 2  | 0 | 0
+            verifying          | return      | applied | claim       | closed          | returned 2  | 0 | 0
+            verifying          | return      | applied | observe     | matched         | returned 2  | 0 | 0
+            verifying          | observe     | matched | return      | applied         | returned 2  | 0 | 0
+            verifying          | return      | applied | unconfirmed | already_applied | returned 2  | 0 | 0
+            verifying          | unconfirmed | applied | return      | already_applied | succeeded 2 | 1 | 1500
             verifying          | unconfirmed | applied | unconfirmed | already_applied | succeeded 2 | 1 | 1500
             verifying          | unconfirmed | applied | claim       | not_due         | succeeded 2 | 1 | 1500
             verifying          | unconfirmed | applied | observe     | matched         | succeeded 2 | 2 | 1500
             verifying          | observe     | matched | unconfirmed | applied         | succeeded 2 | 2 | 1500
-            verifying too long | claim       | claimed | bounce      | superseded      | succeeded 3 | 1 | 1500
-            verifying too long | bounce      | applied | claim       | closed          | returned 2  | 0 | 0
+            verifying too long | claim       | claimed | return      | superseded      | succeeded 3 | 1 | 1500
+            verifying too long | return      | applied | claim       | closed          | returned 2  | 0 | 0
             verifying too long | claim       | claimed | begin       | superseded      | succeeded 3 | 1 | 1500
             verifying too long | claim       | claimed | unconfirmed | superseded      | succeeded 3 | 1 | 1500
             failure doubted    | claim       | claimed | resolve     | review_changed  | failed 2    | 1 | 0

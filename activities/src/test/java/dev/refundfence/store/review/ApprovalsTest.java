@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.StopReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,8 +13,12 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.StopReason;
+import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.IntakePreview;
 import dev.refundfence.store.intake.RefundIntake;
@@ -25,6 +28,8 @@ import dev.refundfence.store.review.Approvals.Answer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +50,96 @@ class ApprovalsTest {
     private final String digest = approvals.waiting(key).digest();
 
     @ParameterizedTest
-    @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "9000, USD, , CLAIMED", "1, USD, ann, HELD"})
-    void refund_waits_above_the_limit_of_its_currency_and_if_an_operator_asked(
+    @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
+    void refund_waits_above_the_limit_of_its_currency_without_one_and_if_an_operator_asked(
             long minor, String currency, String operator, Result result) {
         assertThat(store.claim(accepted(new Money(minor, currency), operator)).result())
                 .isEqualTo(result);
+    }
+
+    @Test
+    void refunds_of_one_payment_that_come_at_once_are_sent_unapproved_only_up_to_the_limit() {
+        String payment = store.payment();
+        RefundRequest second = StoreFixture.request(payment, 600);
+        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
+            var racing = CompletableFuture.supplyAsync(() -> intake.accept(second));
+            Blocked.untilWaiting(store, racing);
+            first.goOn();
+            racing.join();
+        }
+
+        assertThat(approvals.waiting(0, 10))
+                .filteredOn(waiting -> waiting.paymentId().equals(payment))
+                .extracting(Approvals.Waiting::operationKey)
+                .containsExactly(second.key().operationKey().value());
+    }
+
+    @Test
+    void refund_that_was_cancelled_or_needs_an_approval_uses_none_of_the_limit() {
+        String payment = store.rows.job(job).getPaymentId();
+        RefundRequest cancelled = StoreFixture.request(payment, 1_000);
+        RefundRequest next = StoreFixture.request(payment, 1_000);
+        intake.accept(cancelled);
+        store.cancels.cancel(cancelled.key());
+
+        intake.accept(next);
+
+        assertThat(store.claim(store.rows.jobId(next.key())).result()).isEqualTo(Result.CLAIMED);
+    }
+
+    @Test
+    void operators_request_that_is_withdrawn_costs_the_caller_neither_its_key_nor_its_daily_limit() {
+        RefundIntake limited = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(10_000));
+        String payment = store.payment();
+        RefundRequest whole = StoreFixture.request(payment, 10_000);
+        RefundRequest ofCaller = StoreFixture.request(payment, 10_000);
+        limited.accept(whole, "ann");
+        assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
+
+        approvals.reject(whole.key(), approvals.waiting(whole.key()).digest(), "a mistake", "ann");
+
+        assertThat(brief(limited.accept(ofCaller))).isEqualTo("Accepted");
+    }
+
+    @Test
+    void refusal_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
+        String payment = store.rows.job(job).getPaymentId();
+        RefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
+        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_undecided");
+
+        approvals.approve(key, digest, "bob");
+
+        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("exceeds_refundable");
+    }
+
+    @Test
+    void operators_request_uses_the_daily_limit_once_at_its_approval() {
+        assertThat(new Approvals(store.transactions, dailyLimit(1_499)).approve(key, digest, "bob"))
+                .isEqualTo(Answer.OVER_DAILY_LIMIT);
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+
+        Approvals limited = new Approvals(store.transactions, dailyLimit(2_000));
+        assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.APPLIED);
+        assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+
+        RefundIntake ofCaller = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(2_000));
+        assertThat(Stream.of(501, 500)
+                        .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
+                .containsExactly("daily_limit_exceeded", "Accepted");
+    }
+
+    @Test
+    void callers_request_is_not_counted_again_at_its_approval() {
+        RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
+
+        assertThat(new Approvals(store.transactions, dailyLimit(1))
+                        .approve(large, approvals.waiting(large).digest(), "bob"))
+                .isEqualTo(Answer.APPLIED);
+    }
+
+    private static DailyLimits dailyLimit(long minor) {
+        return new DailyLimits(Map.of("shop", Map.of("EUR", minor)));
     }
 
     @Test
@@ -140,8 +230,7 @@ class ApprovalsTest {
 
         store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
 
-        assertThat(store.begin(fence, NextAction.SEND))
-                .isEqualTo(new BeginAnswer.Refused(StopReason.NOT_APPROVED));
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.Refused(StopReason.NOT_APPROVED));
     }
 
     @Test
@@ -188,8 +277,7 @@ class ApprovalsTest {
 
     @Test
     void preview_stores_nothing_and_answers_as_the_intake_does() {
-        RefundIntake limited = new RefundIntake(
-                store.transactions, StoreFixture::contract, new DailyLimits(Map.of("shop", Map.of("EUR", 12_000L))));
+        RefundIntake limited = new RefundIntake(store.transactions, StoreFixture::contract, dailyLimit(12_000));
         String first = store.payment();
         String second = store.payment();
         String disputed = store.payment();
@@ -201,7 +289,7 @@ class ApprovalsTest {
                 StoreFixture.request(first, 6_000),
                 StoreFixture.request(first, 4_001),
                 StoreFixture.request(first, 4_000),
-                StoreFixture.request(second, 1_001),
+                StoreFixture.request(second, 9_001),
                 StoreFixture.request(disputed, 1),
                 StoreFixture.request("unknown", 1));
         IntakePreview preview = limited.preview(requests);
@@ -213,12 +301,12 @@ class ApprovalsTest {
                 .containsExactly(
                         "AlreadyAccepted",
                         "Accepted",
-                        "exceeds_refundable",
+                        "balance_undecided",
                         "Accepted",
-                        "daily_limit_exceeded",
+                        "exceeds_refundable",
                         "payment_disputed",
                         "payment_unknown");
-        assertThat(requests.stream().map(request -> brief(limited.accept(request))))
+        assertThat(requests.stream().map(request -> brief(limited.accept(request, "ann"))))
                 .isEqualTo(predicted);
     }
 
