@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.Result;
 import org.jspecify.annotations.Nullable;
@@ -58,21 +60,26 @@ public final class Disputes {
         if (payment != null) {
             // The late opening of a dispute that is over must not clear a flag that the caller has set since.
             boolean mayClear = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
-            apply(sql, payment, reports(sql, at), mayClear);
+            Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, at);
+            flag(sql, payment, disputes.values(), mayClear);
+            // The others are booked already, and booking them again would hold the lock longer with each dispute.
+            book(sql, payment, Objects.requireNonNull(disputes.get(dispute.id())));
         }
         return payment != null;
     }
 
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
-        Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at);
+        Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at).values();
         if (!disputes.isEmpty()) {
-            apply(sql, sql.fetchSingle(PAYMENTS, Balances.is(at)), disputes, false);
+            PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
+            flag(sql, payment, disputes, false);
+            disputes.forEach(reports -> book(sql, payment, reports));
         }
         return !disputes.isEmpty();
     }
 
-    private static void apply(
+    private static void flag(
             DSLContext sql,
             PaymentsRecord payment,
             Collection<Result<DisputeReportsRecord>> reports,
@@ -90,20 +97,16 @@ public final class Disputes {
                 .set(PAYMENTS.DISPUTE_LOST_AT, lostAt)
                 .where(Balances.is(payment.getScope(), payment.getPaymentId()))
                 .execute();
-        for (List<DisputeReportsRecord> dispute : reports) {
-            DisputeReportsRecord lost = find(dispute, Status.LOST);
-            if (lost != null) {
-                book(
-                        sql,
-                        payment,
-                        lost,
-                        is(deciding(dispute), Status.LOST) ? OutsideMoney.State.BOOKED : OutsideMoney.State.REVERSED);
-            }
-        }
     }
 
-    private static void book(
-            DSLContext sql, PaymentsRecord payment, DisputeReportsRecord lost, OutsideMoney.State state) {
+    /** Books or reverses the loss of one dispute, as its reports say. */
+    private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord lost = find(reports, Status.LOST);
+        if (lost == null) {
+            return;
+        }
+        OutsideMoney.State state =
+                is(deciding(reports), Status.LOST) ? OutsideMoney.State.BOOKED : OutsideMoney.State.REVERSED;
         // A bank may take more than was captured, after a change of the exchange rate. The limit keeps sums in range.
         Money amount = lost.getAmountMinor() == null
                 ? null
@@ -121,8 +124,8 @@ public final class Disputes {
                         null));
     }
 
-    /** The reports of each of the payment's disputes. */
-    private static Collection<Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
+    /** The reports of each of the payment's disputes, by its id. */
+    private static Map<String, Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
         var reports = sql.selectFrom(DISPUTE_REPORTS)
                 .where(DISPUTE_REPORTS.PROVIDER.eq(payment.provider()))
                 .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
@@ -130,8 +133,7 @@ public final class Disputes {
         // The lock waits for a report that is being stored. MariaDB does not support jOOQ's FOR SHARE.
         return sql.resultQuery("{0} LOCK IN SHARE MODE", reports)
                 .coerce(DISPUTE_REPORTS)
-                .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID)
-                .values();
+                .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID);
     }
 
     // A bank may reverse its decision (Stripe's "late win"). Unless the win is known to be newer, the money counts as

@@ -2,10 +2,13 @@ package dev.refundfence.store.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
@@ -77,19 +80,45 @@ class DisputesTest {
         assertThat(balance("pay")).isEqualTo("70 free");
     }
 
+    @Test
+    void report_takes_no_more_statements_after_many_lost_disputes() {
+        take("pay", "register");
+        try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
+            Transactions session = new Transactions(one);
+            List<Long> counts = new ArrayList<>();
+            for (int n = 0; n < 20; n++) {
+                long before = selects(session);
+                take(session, "pay", "lost:d" + n + ":1:2");
+                counts.add(selects(session) - before);
+            }
+
+            assertThat(counts.getLast()).isPositive().isEqualTo(counts.get(1));
+        }
+        assertThat(balance("pay")).isEqualTo("80 free");
+    }
+
+    private static long selects(Transactions session) {
+        return session.read(
+                sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Com_select'").get(1, Long.class));
+    }
+
     private String balance(String id) {
         StoredPayment payment = store.payments.find(StoreFixture.SHOP, id).orElseThrow();
         return payment.refundableMinor() + (payment.disputed() ? " disputed" : " free");
     }
 
     private Object take(String id, String step) {
+        return take(store.transactions, id, step);
+    }
+
+    private Object take(Transactions transactions, String id, String step) {
         Payment.At at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
         if (step.equals("register")) {
             return store.payments.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }
         String[] parts = step.split(":", -1);
         return Disputes.store(
-                store.transactions,
+                transactions,
                 at,
                 new Dispute(
                         parts[1],
