@@ -204,7 +204,7 @@ public final class DatabaseStart {
                 case 1049 ->
                     "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/security.md, The database).";
                 case 1054, 1146 -> "Run ./refunds migrate of this version.";
-                case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 35.";
+                case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
                 case 1205 -> LOCKED;
                 case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";
                 case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";

@@ -64,7 +64,8 @@ public record RefundsProperties(
      * @param user the application user, which cannot change append-only tables
      * @param password that user's password
      * @param migrationPassword must be empty: only {@code ./refunds migrate} may have it
-     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503
+     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its
+     *     sender's other requests before it gets a 429
      */
     public record Db(
             @Nullable String url,

@@ -66,6 +66,11 @@ class StoreConfiguration {
     }
 
     @Bean
+    Bulkhead bulkhead(RefundsProperties properties) {
+        return new Bulkhead(properties.db().requestTimeout());
+    }
+
+    @Bean
     DailyLimits dailyLimits(RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         properties.clients().forEach((scope, client) -> {

@@ -11,20 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a request with three checks, in this order: a valid and current signature, the client's rate limit, and an unused nonce.
+ * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused nonce.
  * Idempotency keys are handled later, only for requests that pass.
  */
 public final class RequestAuthenticator {
 
     private final SignatureVerifier verifier;
     private final Nonces nonces;
-    private final ClientRateLimit rateLimit;
+    private final ClientLimits limits;
     private final Clock clock;
 
-    public RequestAuthenticator(SignatureVerifier verifier, Nonces nonces, ClientRateLimit rateLimit, Clock clock) {
+    public RequestAuthenticator(SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock) {
         this.verifier = verifier;
         this.nonces = nonces;
-        this.rateLimit = rateLimit;
+        this.limits = limits;
         this.clock = clock;
     }
 
@@ -41,7 +41,7 @@ public final class RequestAuthenticator {
                         RequestProblem.of(refused.why()), refused.why().advice());
             case Verdict.Verified verified -> {
                 // Before the nonce, which is a write: one client must not overload the shared database.
-                rateLimit.spend(verified.keyId());
+                limits.admit(verified.keyId(), request);
                 refuseIfSeen(verified, path, isRead(request) ? nonces::takeForRead : nonces);
                 yield verified.keyId();
             }

@@ -11,7 +11,7 @@ import org.springframework.http.MediaType;
 
 /**
  * Reads and checks requests. The order of checks is visible to clients: path and method (before this class), size, media type,
- * signature, rate limit, replay, query, key, body. Cheap and permanent failures come first. Every method throws a {@link
+ * signature, the client's limits, replay, query, key, body. Cheap and permanent failures come first. Every method throws a {@link
  * ProblemException} for a refused request. Thread-safe.
  */
 public final class RequestReader {

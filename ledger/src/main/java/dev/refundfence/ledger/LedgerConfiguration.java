@@ -1,6 +1,6 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.http.ClientRateLimit;
+import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
@@ -62,7 +62,7 @@ class LedgerConfiguration {
     @Bean
     RequestReader requestReader(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
         return new RequestReader(
-                new RequestAuthenticator(settings.verifier(), nonces::take, ClientRateLimit.UNLIMITED, clock));
+                new RequestAuthenticator(settings.verifier(), nonces::take, ClientLimits.UNLIMITED, clock));
     }
 
     @Bean

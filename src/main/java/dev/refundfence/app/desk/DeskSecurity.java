@@ -1,8 +1,11 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import jakarta.servlet.FilterChain;
@@ -14,10 +17,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -30,6 +35,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfException;
 import org.springframework.security.web.csrf.CsrfFilter;
@@ -52,11 +58,20 @@ class DeskSecurity {
 
     private final Sessions sessions;
     private final ErrorPages errors;
+    private final Bulkhead bulkhead;
+    private final WebInvocationPrivilegeEvaluator privileges;
     private final boolean allowPlainHttp;
 
-    DeskSecurity(Sessions sessions, ErrorPages errors, RefundsProperties properties) {
+    DeskSecurity(
+            Sessions sessions,
+            ErrorPages errors,
+            Bulkhead bulkhead,
+            @Lazy WebInvocationPrivilegeEvaluator privileges,
+            RefundsProperties properties) {
         this.sessions = sessions;
         this.errors = errors;
+        this.bulkhead = bulkhead;
+        this.privileges = privileges;
         this.allowPlainHttp = properties.review().allowPlainHttp();
     }
 
@@ -137,7 +152,7 @@ class DeskSecurity {
             return false;
         }
         try {
-            Operator operator = sessions.check(DeskCookie.SESSION.read(request), !isPolling(request));
+            Operator operator = operator(request);
             if (operator != null) {
                 request.setAttribute(
                         Reader.ATTRIBUTE, new Reader(operator.name(), operator.roles(), zone(request), Instant.now()));
@@ -150,7 +165,30 @@ class DeskSecurity {
             LOG.warn("A session could not be checked: {}", failure.getMessage());
             errors.write(request, response, ErrorPages.ofDatabase(failure));
             return false;
+        } catch (ProblemException full) {
+            Problem problem = full.problem();
+            errors.write(
+                    request,
+                    response,
+                    new ErrorPages.Failure(problem.status(), problem.title(), ErrorPages.sentence(problem.detail())));
+            return false;
         }
+    }
+
+    /** Null without a current session. The query that checks it already counts against its owner's share. */
+    private @Nullable Operator operator(HttpServletRequest request) {
+        String cookie = DeskCookie.SESSION.read(request);
+        Operator owner = sessions.owner(cookie);
+        if (owner == null) {
+            return null;
+        }
+        Bulkhead.Permit permit = bulkhead.admit(Bulkhead.Principal.operator(owner.name()), request);
+        Operator operator = sessions.check(cookie, !isPolling(request));
+        if (operator == null) {
+            // Else the cookie of an ended session could occupy the share, with login forms that never end.
+            permit.close();
+        }
+        return operator;
     }
 
     // A template fails after its controller has returned, where no exception handler applies.
@@ -167,7 +205,7 @@ class DeskSecurity {
         }
     }
 
-    /** The CSRF check reads the whole body, so a stranger's form and a file that is too large are refused before it. */
+    /** The CSRF check reads the whole body, so a stranger's form and a file that is too large or lacks the role are refused before it. */
     private boolean admitBody(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
@@ -182,11 +220,16 @@ class DeskSecurity {
         if (!Uploads.isUpload(request)) {
             return true;
         }
-        ErrorPages.Failure tooLarge = Uploads.tooLarge(request);
-        if (tooLarge != null) {
-            errors.write(request, response, tooLarge);
+        boolean hasRole = privileges.isAllowed(
+                "",
+                request.getServletPath(),
+                "POST",
+                SecurityContextHolder.getContext().getAuthentication());
+        ErrorPages.Failure refusal = hasRole ? Uploads.tooLarge(request) : ErrorPages.NO_ROLE;
+        if (refusal != null) {
+            errors.write(request, response, refusal);
         }
-        return tooLarge == null;
+        return refusal == null;
     }
 
     private static ZoneId zone(HttpServletRequest request) {

@@ -84,7 +84,9 @@ final class Sessions {
         }
     }
 
-    private @Nullable Operator owner(String cookie) {
+    /** Who got this cookie, even if its session has ended; null if it is made up. Needs no query. */
+    @Nullable
+    Operator owner(String cookie) {
         String token = cookie.split(":", 2)[0];
         return operators.stream()
                 .filter(operator ->

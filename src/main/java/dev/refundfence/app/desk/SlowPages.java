@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.Bulkhead;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -47,7 +47,13 @@ class SlowPages implements AutoCloseable {
     // Oldest first.
     private final Map<Key, CompletableFuture<ModelAndView>> pages = new LinkedHashMap<>();
 
+    private final Bulkhead bulkhead;
+
     private record Key(String reader, ZoneId zone, String address) {}
+
+    SlowPages(Bulkhead bulkhead) {
+        this.bulkhead = bulkhead;
+    }
 
     /** The result of {@code work}, or what it throws; else the waiting page, with {@code title}. */
     ModelAndView show(HttpServletRequest request, Reader reader, String title, Supplier<ModelAndView> work) {
@@ -91,18 +97,25 @@ class SlowPages implements AutoCloseable {
         if (running != null) {
             return running;
         }
+        Bulkhead.Permit permit =
+                bulkhead.tryAcquire(Bulkhead.Principal.operator(key.reader()), Bulkhead.Work.SLOW_PAGE, Duration.ZERO);
+        if (permit == null) {
+            // Its waiting page asks again.
+            return new CompletableFuture<>();
+        }
         List<Key> own = pages.keySet().stream()
                 .filter(other -> other.reader().equals(key.reader()))
                 .toList();
         if (own.size() == MOST_OF_A_READER) {
-            Optional<Key> done = own.stream().filter(this::isReady).findFirst();
-            if (done.isEmpty()) {
-                // Its waiting page asks again.
-                return new CompletableFuture<>();
-            }
-            pages.remove(done.get());
+            pages.remove(own.getFirst());
         }
-        CompletableFuture<ModelAndView> page = CompletableFuture.supplyAsync(work, threads);
+        CompletableFuture<ModelAndView> page = CompletableFuture.supplyAsync(
+                () -> {
+                    try (permit) {
+                        return work.get();
+                    }
+                },
+                threads);
         pages.put(key, page);
         // Weak, so that the timer does not keep a result in memory that was shown or has made room.
         var weak = new WeakReference<>(page);

@@ -1,25 +1,29 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.http.ClientRateLimit;
+import dev.refundfence.app.Bulkhead;
+import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ProblemException;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Limits each caller's requests per second on this instance, with bursts of twice that size, so that one caller cannot
- * slow down the others. Thread-safe.
+ * Limits each caller's requests per second on this instance, with bursts of twice that size, and its requests at once,
+ * so that one caller cannot slow down the others. Thread-safe.
  */
-final class ClientAllowance implements ClientRateLimit {
+final class ClientAllowance implements ClientLimits {
 
     private static final int BURST = 2;
 
     private final Map<String, Bucket> buckets;
+    private final Bulkhead bulkhead;
 
     /** {@code perSecond}: by client, more than zero. */
-    ClientAllowance(Map<String, Integer> perSecond) {
+    ClientAllowance(Map<String, Integer> perSecond, Bulkhead bulkhead) {
+        this.bulkhead = bulkhead;
         buckets = perSecond.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, client -> bucket(client.getValue())));
     }
@@ -32,7 +36,7 @@ final class ClientAllowance implements ClientRateLimit {
     }
 
     @Override
-    public void spend(String client) {
+    public void admit(String client, HttpServletRequest request) {
         Bucket bucket = buckets.get(client);
         if (bucket == null) {
             throw new IllegalArgumentException("client " + client + " has a secret but no request limit");
@@ -44,5 +48,6 @@ final class ClientAllowance implements ClientRateLimit {
                     "this client sends too many requests; wait for as long as Retry-After says, then send the same request again",
                     Duration.ofNanos(spent.getNanosToWaitForRefill()));
         }
+        bulkhead.admit(Bulkhead.Principal.caller(client), request);
     }
 }

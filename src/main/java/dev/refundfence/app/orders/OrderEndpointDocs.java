@@ -1,5 +1,6 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.orders.PaymentsController.PaymentAnswer;
 import dev.refundfence.app.orders.RefundsController.PageAnswer;
 import dev.refundfence.http.EndpointDoc;
@@ -149,7 +150,9 @@ final class OrderEndpointDocs {
     private OrderEndpointDocs() {}
 
     private static List<ProblemCode> codes(ProblemCode... own) {
-        return Stream.concat(Stream.of(OrderProblem.RATE_LIMITED), Stream.of(own))
+        return Stream.concat(
+                        Stream.<ProblemCode>of(OrderProblem.RATE_LIMITED, Bulkhead.Refusal.TOO_MANY_AT_ONCE),
+                        Stream.of(own))
                 .toList();
     }
 }

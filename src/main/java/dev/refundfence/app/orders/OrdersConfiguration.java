@@ -1,5 +1,6 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.EndpointDocs;
@@ -50,7 +51,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    RequestReader signedCalls(RefundsProperties properties, SeenNonces nonces) {
+    RequestReader signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
@@ -61,7 +62,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
         return new RequestReader(new RequestAuthenticator(
                 new SignatureVerifier(secrets, properties.signatureWindow()),
                 new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
-                new ClientAllowance(perSecond),
+                new ClientAllowance(perSecond, bulkhead),
                 Clock.systemUTC()));
     }
 

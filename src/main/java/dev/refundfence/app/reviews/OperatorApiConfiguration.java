@@ -1,11 +1,13 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.RateLimits;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.reviews.ReviewService.FourEyes;
 import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls;
@@ -84,7 +86,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Bean
     SecurityFilterChain operatorSecurity(
-            HttpSecurity http, AuthenticationManager operators, RefundsProperties properties) {
+            HttpSecurity http, AuthenticationManager operators, RefundsProperties properties, Bulkhead bulkhead) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
             http.addFilterBefore(filter(RequestRules::encrypted), BasicAuthenticationFilter.class);
@@ -95,6 +97,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), BasicAuthenticationFilter.class)
                 .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
+                .addFilterAfter(withinShare(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
@@ -141,6 +144,21 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
             write(response, OperatorProblem.CREDENTIALS_INVALID.with("give an operator's name and password"));
         }
+    }
+
+    private static Filter withinShare(Bulkhead bulkhead) {
+        return (received, response, chain) -> {
+            HttpServletRequest request = (HttpServletRequest) received;
+            try {
+                bulkhead.admit(Bulkhead.Principal.operator(request.getRemoteUser()), request);
+            } catch (ProblemException full) {
+                ((HttpServletResponse) response)
+                        .setHeader(HttpHeaders.RETRY_AFTER, "" + Bulkhead.RETRY_AFTER.toSeconds());
+                write((HttpServletResponse) response, full.problem());
+                return;
+            }
+            chain.doFilter(request, response);
+        };
     }
 
     private static Filter filter(Function<HttpServletRequest, @Nullable Problem> rule) {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.store.database.Transactions;
@@ -16,7 +17,8 @@ import org.springframework.context.annotation.Configuration;
 public class SettlementConfiguration {
 
     @Bean
-    Settlements settlements(RefundsProperties properties, Transactions transactions, WorkflowWaker waker) {
+    Settlements settlements(
+            RefundsProperties properties, Transactions transactions, WorkflowWaker waker, Bulkhead bulkhead) {
         List<SettlementAccount> accounts = new ArrayList<>();
         properties.providers().forEach((name, provider) -> {
             SettlementFormat usual =
@@ -29,6 +31,7 @@ public class SettlementConfiguration {
                         provider.settlementDelay()));
             }
         });
-        return new Settlements(accounts, new SettlementFiles(transactions), new Statements(transactions), waker::wake);
+        return new Settlements(
+                accounts, new SettlementFiles(transactions), new Statements(transactions), waker::wake, bulkhead);
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -58,15 +59,21 @@ public final class Settlements {
     private final SettlementFiles files;
     private final Statements statements;
     private final Consumer<RefundKey> wake;
+    private final Bulkhead bulkhead;
     private final Semaphore room = new Semaphore(FILES_AT_ONCE);
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
     Settlements(
-            List<SettlementAccount> accounts, SettlementFiles files, Statements statements, Consumer<RefundKey> wake) {
+            List<SettlementAccount> accounts,
+            SettlementFiles files,
+            Statements statements,
+            Consumer<RefundKey> wake,
+            Bulkhead bulkhead) {
         this.accounts = List.copyOf(accounts);
         this.files = files;
         this.statements = statements;
         this.wake = wake;
+        this.bulkhead = bulkhead;
     }
 
     /** The providers for which files can be brought. */
@@ -93,7 +100,7 @@ public final class Settlements {
     public SettlementFile bring(String provider, InputStream bytes, Label label, String operator) throws IOException {
         SettlementAccount account = account(provider);
         Upload upload = new Upload();
-        boolean hasRoom = false;
+        Runnable leave = () -> {};
         Thread storing = null;
         try {
             String sha256 = upload.receive(bytes);
@@ -103,13 +110,7 @@ public final class Settlements {
             if (known != null && needsNoStoring && label.refunds() == null) {
                 return known;
             }
-            hasRoom = room.tryAcquire();
-            if (!hasRoom) {
-                throw new ProblemException(
-                        SettlementProblem.TOO_MANY_FILES,
-                        "other files are being stored; bring this one again in a minute",
-                        Duration.ofMinutes(1));
-            }
+            leave = takeRoom(operator);
             FileCheck check = check(upload, account, label.refunds());
             if (known != null && needsNoStoring) {
                 return known;
@@ -127,18 +128,35 @@ public final class Settlements {
                     operator,
                     file.content().refundLines());
             // A thread of its own also has the workers' connections, whose time-outs are longer than a request's.
+            Runnable whenStored = leave;
             storing = Thread.ofPlatform()
                     .daemon()
                     .name("settlement-" + file.id())
-                    .start(() -> store(file, upload, account));
+                    .start(() -> store(file, upload, account, whenStored));
             await(storing);
             return file(file.id());
         } finally {
             if (storing == null) {
-                room.release(hasRoom ? 1 : 0);
+                leave.run();
                 upload.close();
             }
         }
+    }
+
+    /** Takes room for one file, of the operator's share and of the instance. Returns what gives both back. */
+    private Runnable takeRoom(String operator) {
+        Bulkhead.Permit own = bulkhead.acquire(Bulkhead.Principal.operator(operator), Bulkhead.Work.FILE);
+        if (!room.tryAcquire()) {
+            own.close();
+            throw new ProblemException(
+                    SettlementProblem.TOO_MANY_FILES,
+                    "other files are being stored; bring this one again in a minute",
+                    Duration.ofMinutes(1));
+        }
+        return () -> {
+            room.release();
+            own.close();
+        };
     }
 
     /** The file and how far it has come. */
@@ -220,7 +238,7 @@ public final class Settlements {
         return check.doubt();
     }
 
-    private void store(SettlementFile file, Upload upload, SettlementAccount account) {
+    private void store(SettlementFile file, Upload upload, SettlementAccount account, Runnable leave) {
         running.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
@@ -231,7 +249,7 @@ public final class Settlements {
             LOG.error("Settlement file {} is not done; bring it again", file.id(), e);
         } finally {
             running.remove(file.id());
-            room.release();
+            leave.run();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.app.webhook;
 
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.http.ProblemException;
@@ -37,11 +38,13 @@ class WebhookController {
     private final Map<String, Endpoint> endpoints;
     private final EvidenceInbox inbox;
     private final WorkflowWaker waker;
+    private final Bulkhead bulkhead;
 
-    WebhookController(WebhookEndpoints endpoints, EvidenceInbox inbox, WorkflowWaker waker) {
+    WebhookController(WebhookEndpoints endpoints, EvidenceInbox inbox, WorkflowWaker waker, Bulkhead bulkhead) {
         this.endpoints = endpoints.byProvider();
         this.inbox = inbox;
         this.waker = waker;
+        this.bulkhead = bulkhead;
     }
 
     @PostMapping("/webhooks/{provider}")
@@ -51,7 +54,11 @@ class WebhookController {
             throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
         byte[] body = RequestReader.body(request, MAX_BODY_BYTES);
-        switch (endpoint.reader().read(headers(request), body)) {
+        WebhookMessage message = endpoint.reader().read(headers(request), body);
+        if (!(message instanceof WebhookMessage.Forged)) {
+            bulkhead.admit(Bulkhead.Principal.provider(provider), request);
+        }
+        switch (message) {
             case WebhookMessage.Forged forged -> {
                 LOG.warn("A webhook for {} was refused: {}", provider, forged.why());
                 throw new ProblemException(

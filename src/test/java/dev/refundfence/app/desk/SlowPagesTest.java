@@ -3,6 +3,8 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.app.Bulkhead;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -21,7 +23,7 @@ class SlowPagesTest {
     private static final Reader BOB = new Reader("bob", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @AutoClose
-    private final SlowPages pages = new SlowPages();
+    private final SlowPages pages = new SlowPages(new Bulkhead(Duration.ZERO));
 
     private final CompletableFuture<String> gate = new CompletableFuture<>();
     private final AtomicInteger runs = new AtomicInteger();
@@ -58,12 +60,33 @@ class SlowPagesTest {
     }
 
     @Test
-    void a_readers_fourth_page_is_not_begun_until_one_is_done() {
-        List.of("/a", "/b", "/c", "/d").forEach(address -> show(address, ANN));
+    void a_readers_second_page_is_not_begun_until_the_first_is_done_and_another_readers_is() {
+        List.of("/a", "/b").forEach(address -> show(address, ANN));
 
-        assertThat(List.of(isReady("/a"), isReady("/c"), isReady("/d"))).containsExactly(false, false, true);
+        assertThat(List.of(isReady("/a"), isReady("/b"))).containsExactly(false, true);
+        CompletableFuture<ModelAndView> bobs = new CompletableFuture<>();
+        pages.show("/a", BOB, "title", () -> {
+            bobs.complete(new ModelAndView("bob's"));
+            return bobs.join();
+        });
+        assertThat(bobs).succeedsWithin(Duration.ofSeconds(30));
         gate.complete(" done");
-        assertThat(result("/d", ANN)).endsWith("done");
+        assertThat(result("/b", ANN)).endsWith("done");
+    }
+
+    @Test
+    void a_readers_fourth_result_takes_the_place_of_the_oldest() {
+        for (String address : List.of("/a", "/b", "/c", "/d")) {
+            CompletableFuture<ModelAndView> page = new CompletableFuture<>();
+            pages.show(address, ANN, "title", page::join);
+            page.complete(new ModelAndView("kept"));
+            while (!isReady(address)) {
+                Thread.yield();
+            }
+        }
+        gate.complete(" anew");
+
+        assertThat(List.of(result("/b", ANN), result("/a", ANN))).containsExactly("kept", "1 anew");
     }
 
     @Test
@@ -71,5 +94,6 @@ class SlowPagesTest {
         gate.completeExceptionally(new IllegalStateException("no database"));
 
         assertThatThrownBy(() -> result("/a", ANN)).hasMessageContaining("no database");
+        assertThatThrownBy(() -> result("/b", ANN)).as("the next page is begun").hasMessageContaining("no database");
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.orders;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.Problems;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
@@ -22,6 +23,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
 import dev.refundfence.store.query.RefundQueries;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -104,6 +106,7 @@ final class IntakeFixture implements AutoCloseable {
                 () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerGateway.CONTRACT));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
+        put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
         put(beans, Holds.class, () -> new Holds(transactions));
         put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
         put(beans, WorkflowWaker.class, () -> new WorkflowWaker(started::add, refund -> {}, refunds));

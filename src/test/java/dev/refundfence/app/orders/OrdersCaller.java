@@ -39,11 +39,13 @@ public record OrdersCaller(String url, String client, String secret) {
         return post("/v1/refunds", key, refundBody(payment, minor, "TWD"));
     }
 
-    /** Retries up to three times while all connections are in use. Any other 503 is returned. */
+    /** Retries up to three times while all connections are in use, or the caller's share of them. Any other 503 is returned. */
     public static Response despiteOverload(Supplier<Response> request) {
         Response response = request.get();
         for (int again = 0;
-                again < 3 && response.text("detail").startsWith("all database connections are in use");
+                again < 3
+                        && (response.text("code").equals("too_many_at_once")
+                                || response.text("detail").startsWith("all database connections are in use"));
                 again++) {
             System.out.println("asking again after " + response.raw().body());
             response = request.get();

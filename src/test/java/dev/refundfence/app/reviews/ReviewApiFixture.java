@@ -1,6 +1,7 @@
 package dev.refundfence.app.reviews;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.Problems;
 import dev.refundfence.app.RateLimits;
 import dev.refundfence.app.RefundsProperties;
@@ -127,6 +128,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .initializers(empty -> {
                     var beans = (org.springframework.context.support.GenericApplicationContext) empty;
                     RefundQueries refunds = new RefundQueries(transactions);
+                    beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(Approvals.class, () -> new Approvals(transactions));
                     beans.registerBean(

@@ -14,6 +14,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -88,6 +90,29 @@ class SettlementTest {
                 .asString()
                 .contains("INSERT command denied");
         assertThat(reconcile(file)).contains("re_refused-key");
+    }
+
+    @Test
+    void operator_whose_file_is_being_stored_leaves_the_other_place_to_a_colleague() throws SQLException {
+        String first = HEADER + lines("ann-first-", 1);
+        String second = HEADER + lines("ann-second-", 1);
+        String colleagues = HEADER + lines("bob-", 1);
+        SchemaAccess access = fixture.access;
+        try (var holder =
+                        DriverManager.getConnection(access.url(), access.migrationUser(), access.migrationPassword());
+                var sql = holder.createStatement()) {
+            sql.execute("LOCK TABLES settlement_lines READ");
+
+            assertThat(fixture.as("ann").upload(PATH, "text/csv", first).status())
+                    .isEqualTo(202);
+            assertThat(fixture.as("ann").upload(PATH, "text/csv", second).brief())
+                    .isEqualTo("429 too_many_at_once");
+            assertThat(fixture.as("Bob").upload(PATH, "text/csv", colleagues).status())
+                    .isEqualTo(202);
+        }
+        fixture.as("ann").bring("ledger", first);
+        fixture.as("Bob").bring("ledger", colleagues);
+        fixture.as("ann").bring("ledger", second);
     }
 
     @Test

@@ -11,6 +11,12 @@ import java.util.Set;
 /** Creates connection pools with the settings that the fence depends on (docs/fencing.md, MySQL rules). */
 public final class Databases {
 
+    /** The size of {@link #forReadRequests}. */
+    public static final int READ_CONNECTIONS = 8;
+
+    /** The size of {@link #forWriteRequests}. */
+    public static final int WRITE_CONNECTIONS = 15;
+
     /** Seconds that a statement waits for a lock; {@link DatabaseChecks} refuses a session outside 1 to 3. */
     static final int LOCK_WAIT_SECONDS = 2;
 
@@ -104,7 +110,7 @@ public final class Databases {
      * seconds.
      */
     public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
-        HikariConfig config = forRequests(config(login, "read-requests", 5), timeout);
+        HikariConfig config = forRequests(config(login, "read-requests", READ_CONNECTIONS), timeout);
         // These connections never write, so they cannot detect a switchover. Replace them as often as Hikari allows.
         config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
         config.setKeepaliveTime(0);
@@ -116,7 +122,7 @@ public final class Databases {
      * replica.
      */
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
-        HikariConfig config = forRequests(config(login, "write-requests", 10), timeout);
+        HikariConfig config = forRequests(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
         return new HikariDataSource(config);
     }
