@@ -2,6 +2,7 @@ package dev.refundfence.ledger;
 
 import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.RequestReader;
@@ -31,7 +32,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling
-@Import(ErrorPage.class)
+@Import({ErrorPage.class, HeaderLimit.class})
 class LedgerConfiguration {
 
     @Bean

@@ -5,6 +5,7 @@ import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.http.EndpointDocs;
 import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.HeaderLimit;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
 import dev.refundfence.http.RequestAuthenticator;
@@ -34,7 +35,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Wires the intake and the authentication of its callers. */
 @Configuration(proxyBeanMethods = false)
-@Import(ErrorPage.class)
+@Import({ErrorPage.class, HeaderLimit.class})
 class OrdersConfiguration implements WebMvcConfigurer {
 
     /**

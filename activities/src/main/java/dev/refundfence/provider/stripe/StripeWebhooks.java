@@ -34,7 +34,8 @@ public final class StripeWebhooks implements WebhookReader {
     private static final String SIGNATURE = "stripe-signature";
 
     // The library does not validate the header's format, and throws on some malformed ones.
-    private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)+");
+    // The group is possessive, because a greedy one takes stack for each repetition.
+    private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
 
     private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
 

@@ -84,6 +84,11 @@ class StripeWebhooksTest {
         assertThat(READER.read(Map.of(), new byte[] {(byte) 0xff})).isInstanceOf(Forged.class);
     }
 
+    @Test
+    void a_header_of_very_many_parts_does_not_overflow_the_stack() {
+        assertThat(read("t=" + NOW + ",a=0".repeat(100_000), "{}")).isInstanceOf(Forged.class);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
     void an_event_of_a_refund_says_what_a_look_up_would_say(String type) {

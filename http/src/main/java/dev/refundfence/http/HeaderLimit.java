@@ -1,0 +1,62 @@
+package dev.refundfence.http;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Locale;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Refuses a request with a long header, before any other filter or controller parses it. Thread-safe. */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+public final class HeaderLimit implements Filter {
+
+    // In characters. The longest header of our own clients, Signature-Input, has under 400.
+    private static final int LONGEST = 2_048;
+
+    @Override
+    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) received;
+        for (String name : Collections.list(request.getHeaderNames())) {
+            // Parsers join the lines of a repeated header.
+            if (!isOfBrowser(name)
+                    && String.join(",", Collections.list(request.getHeaders(name)))
+                                    .length()
+                            > LONGEST) {
+                Problem problem = RequestProblem.REQUEST_INVALID.with(
+                        "the header " + name + " may have at most " + LONGEST + " characters");
+                ((HttpServletResponse) response).setStatus(problem.status());
+                response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+                response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
+                return;
+            }
+        }
+        chain.doFilter(inEnglish(request), response);
+    }
+
+    // Spring asks for the locale of every request, and Tomcat throws if Accept-Language names more than ten.
+    private static HttpServletRequest inEnglish(HttpServletRequest request) {
+        return new HttpServletRequestWrapper(request) {
+            @Override
+            public Locale getLocale() {
+                return Locale.ENGLISH;
+            }
+        };
+    }
+
+    // A person cannot shorten these. Tomcat's limit of 8 KiB for all headers together bounds them.
+    private static boolean isOfBrowser(String name) {
+        return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
+    }
+}
