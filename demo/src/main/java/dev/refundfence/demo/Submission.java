@@ -104,7 +104,7 @@ final class Submission implements AutoCloseable {
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = orders.stream()
                     .map(order -> shop.submit(() -> {
-                        answers.add(new Submitted(order, request(order)));
+                        answers.add(new Submitted(order, request(order, atHalf)));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
                             aside.execute(atHalf);
@@ -119,8 +119,12 @@ final class Submission implements AutoCloseable {
         return new Result(List.copyOf(answers));
     }
 
-    private Acceptance request(RefundOrder order) {
+    private Acceptance request(RefundOrder order, Future<?> atHalf) {
         for (int tries = 1; ; tries++) {
+            // An application that did not restart would leave each order to its time-outs, and hide why.
+            if (atHalf.state() == Future.State.FAILED) {
+                throw new IllegalStateException("what was to happen half way failed", atHalf.exceptionNow());
+            }
             try {
                 return client.request(order);
             } catch (WorkflowServiceException e) {
