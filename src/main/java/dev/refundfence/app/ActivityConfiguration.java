@@ -35,8 +35,9 @@ class ActivityConfiguration {
     }
 
     @Bean
-    RateLimitedClaims rateLimitedClaims(Transactions transactions, Claims claims, RateLimits rateLimits) {
-        return new RateLimitedClaims(transactions, claims, rateLimits.configured());
+    RateLimitedClaims rateLimitedClaims(
+            Transactions transactions, Claims claims, RateLimits rateLimits, Providers providers) {
+        return new RateLimitedClaims(transactions, claims, rateLimits.configured(), providers::permitsPerCall);
     }
 
     @Bean

@@ -56,8 +56,8 @@ enum Adapter {
         }
 
         @Override
-        WebhookReader webhooks(List<String> secrets) {
-            return new LedgerWebhooks(secrets);
+        WebhookReader webhooks(RefundsProperties.Provider provider) {
+            return new LedgerWebhooks(provider.webhookSecrets());
         }
     },
 
@@ -96,8 +96,8 @@ enum Adapter {
         }
 
         @Override
-        WebhookReader webhooks(List<String> secrets) {
-            return new StripeWebhooks(secrets);
+        WebhookReader webhooks(RefundsProperties.Provider provider) {
+            return new StripeWebhooks(provider.account(), provider.webhookSecrets());
         }
     };
 
@@ -113,7 +113,7 @@ enum Adapter {
     /**
      * Creates the webhook reader. Throws {@link IllegalArgumentException} for an invalid secret, without quoting it.
      */
-    abstract WebhookReader webhooks(List<String> secrets);
+    abstract WebhookReader webhooks(RefundsProperties.Provider provider);
 
     /** Returns the adapter for the type; empty if the type is unknown. */
     static Optional<Adapter> of(String type) {

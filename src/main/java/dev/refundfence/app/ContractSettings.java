@@ -54,7 +54,11 @@ record ContractSettings(
                         or(polling, timeLimits.polling()),
                         or(pendingFor, timeLimits.pendingFor()),
                         or(unknownFor, timeLimits.unknownFor())))
-                .with(new Terms(or(webhookIsProof, terms.webhookIsProof()), terms.partial(), terms.exponents()));
+                .with(new Terms(
+                        or(webhookIsProof, terms.webhookIsProof()),
+                        terms.partial(),
+                        terms.exponents(),
+                        terms.readsPayment()));
     }
 
     private static <T> T or(@Nullable T override, T usual) {

@@ -32,7 +32,7 @@ class ProvidersConfiguration {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
                 boolean isProof = providers.get(name).contract().terms().webhookIsProof();
                 EvidenceSource source = new EvidenceSource(name, provider.account(), isProof);
-                endpoints.put(name, new Endpoint(source, adapter(provider).webhooks(provider.webhookSecrets())));
+                endpoints.put(name, new Endpoint(source, adapter(provider).webhooks(provider)));
             }
         });
         return new WebhookEndpoints(endpoints);

@@ -134,8 +134,6 @@ public record RefundsProperties(
      * @param client our client name at the provider; ledger only
      * @param secret signs our requests; at least 32 bytes; ledger only
      * @param apiKey authenticates our requests; Stripe only
-     * @param paymentIdPrefix the required prefix of new payment ids, where a payment has several kinds of id; for
-     *     Stripe {@code pi_}
      * @param webhookSecrets the secrets that sign its webhooks; two during a rotation; if empty, its webhooks are
      *     refused
      * @param connectTimeout the connect time-out; null for the contract's
@@ -154,7 +152,6 @@ public record RefundsProperties(
             @DefaultValue("refunds") String client,
             @Nullable String secret,
             @Nullable String apiKey,
-            @DefaultValue("") String paymentIdPrefix,
             @DefaultValue List<String> webhookSecrets,
             @Nullable Duration connectTimeout,
             @Nullable Duration readTimeout,
@@ -177,7 +174,6 @@ public record RefundsProperties(
                     client,
                     secret,
                     apiKey,
-                    paymentIdPrefix,
                     webhookSecrets,
                     connectTimeout,
                     readTimeout,
@@ -185,14 +181,6 @@ public record RefundsProperties(
                     settlementFormat,
                     settlementDelay,
                     contract);
-        }
-
-        /** Throws {@link IllegalArgumentException} if the id lacks the required prefix. */
-        void requirePrefix(String providerPaymentId) {
-            if (!providerPaymentId.startsWith(paymentIdPrefix)) {
-                throw new IllegalArgumentException(
-                        "provider_payment_id must begin with " + paymentIdPrefix + ", so that a payment has one id");
-            }
         }
 
         Duration connectTimeoutOr(ProviderContract usual) {

@@ -208,7 +208,7 @@ final class SettingsRules {
                     url == null || (url.getHost() != null && url.toString().matches("(?i)https?://.*")),
                     key + ".base-url must be like https://host or http://host:port");
             if (!provider.webhookSecrets().isEmpty()) {
-                read(faults, key + ".webhook-secrets", () -> adapter.webhooks(provider.webhookSecrets()));
+                read(faults, key + ".webhook-secrets", () -> adapter.webhooks(provider));
             }
             require(
                     faults,
@@ -244,7 +244,17 @@ final class SettingsRules {
         // Begin-call refuses a look-up that the lease does not cover, so too many requests would block every look-up.
         private void checkContract(ProviderContract usual, Duration exchange) {
             try {
-                int requests = provider.contract().on(usual).lookup().maxRequests();
+                ProviderContract contract = provider.contract().on(usual);
+                require(
+                        faults,
+                        !contract.terms().readsPayment()
+                                || exchange.multipliedBy(contract.requestsPerSend())
+                                                .plus(ProviderContract.SLACK)
+                                                .compareTo(lease)
+                                        < 0,
+                        key
+                                + ".connect-timeout and .read-timeout must fit into refunds.lease twice, because the payment is read before a send");
+                int requests = contract.lookup().maxRequests();
                 Duration lookUp = exchange.multipliedBy(requests).plus(ProviderContract.SLACK);
                 require(
                         faults,

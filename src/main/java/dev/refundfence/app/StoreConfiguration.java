@@ -35,7 +35,6 @@ import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -124,11 +123,11 @@ class StoreConfiguration {
     }
 
     @Bean
-    Registrations registrations(Payments payments, Providers providers, RefundsProperties properties) {
-        return new Registrations(payments, accounts(providers), (name, payment) -> {
-            providers.get(name).requirePaymentId(payment);
-            Objects.requireNonNull(properties.providers().get(name)).requirePrefix(payment);
-        });
+    Registrations registrations(Payments payments, Providers providers) {
+        return new Registrations(
+                payments,
+                accounts(providers),
+                (name, payment) -> providers.get(name).requirePaymentId(payment));
     }
 
     @Bean

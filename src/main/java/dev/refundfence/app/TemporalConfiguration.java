@@ -88,7 +88,10 @@ class TemporalConfiguration {
                             ? configured
                             : providers.get(provider).contract().wire().callsPerSecond());
         }
-        return new RateLimits(rates, controls, queues::apply);
+        return new RateLimits(
+                rates,
+                controls,
+                (provider, rate, why) -> queues.apply(provider, rate / providers.permitsPerCall(provider), why));
     }
 
     /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */
@@ -108,11 +111,17 @@ class TemporalConfiguration {
 
     @Bean
     GateWorkers gateWorkers(
-            WorkflowClient client, RateLimits rateLimits, RateLimitedClaims rateLimitedClaims, TemporalCheck check) {
+            WorkflowClient client,
+            RateLimits rateLimits,
+            RateLimitedClaims rateLimitedClaims,
+            TemporalCheck check,
+            Providers providers) {
         boolean serverLimitsRates = check.refuseIfUnfit();
         WorkerFactory factory = WorkerFactory.newInstance(client);
         rateLimits.current().forEach((provider, rate) -> {
-            Worker gate = factory.newWorker(TaskQueues.gate(provider), gateOptions(rate, serverLimitsRates));
+            Worker gate = factory.newWorker(
+                    TaskQueues.gate(provider),
+                    gateOptions(rate / providers.permitsPerCall(provider), serverLimitsRates));
             gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(rateLimitedClaims, provider));
         });
         return new GateWorkers(factory, rateLimitedClaims);

@@ -1,14 +1,17 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.BeginAnswer.Begun;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
@@ -64,7 +67,13 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        return switch (calls.begin(fence, kind, this::request)) {
+        BeginAnswer answer = calls.begin(fence, kind, this::request);
+        if (FencedCalls.needsRead(answer)) {
+            PaymentRead read = readPayment(fence);
+            started = nanoClock.getAsLong();
+            answer = calls.begin(fence, kind, read, this::request);
+        }
+        return switch (answer) {
             case Refused refused when refused.reason() == StopReason.SUPERSEDED -> null;
             case Refused refused when refused.reason() == StopReason.ALREADY_BEGUN -> new Unknown(refused.note());
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
@@ -97,6 +106,31 @@ public final class ProviderCall {
     /** How many call results are waiting for the database. They are lost if the process ends now. */
     public int unstoredResults() {
         return unstored.size();
+    }
+
+    /** Stores the refunds and disputes that the provider shows, so that begin-call finds them in the payment's books. */
+    private PaymentRead readPayment(Fence fence) {
+        FencedCalls.PaymentToRead payment = calls.paymentToRead(fence);
+        if (payment == null) {
+            return PaymentRead.NONE;
+        }
+        String provider = payment.order().provider();
+        ProviderGateway gateway = providers.get(provider);
+        PaymentResult result;
+        try {
+            result = gateway.readPayment(payment.order(), payment.knownRefundedMinor());
+        } catch (IllegalArgumentException e) {
+            LOG.error("the payment of job {} cannot be read: {}", fence.jobId(), e.getMessage());
+            return new PaymentRead.NoAnswer(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
+        }
+        inbox.storeListed(provider, gateway.account(), result.refunds());
+        // The other refunds that this holds need no waking: their next claim finds the hold.
+        var source = new EvidenceInbox.EvidenceSource(provider, gateway.account(), false);
+        result.disputes().forEach(dispute -> inbox.store(source, dispute));
+        if (result.read() instanceof PaymentRead.NoAnswer(NotSent notSent)) {
+            pauseIfRefused(provider, notSent);
+        }
+        return result.read();
     }
 
     private @Nullable String request(CallOrder order) {
@@ -142,14 +176,19 @@ public final class ProviderCall {
         if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, result);
         }
-        // Pause the provider, or the whole backlog would be retried until its time limit and end in review.
-        if (result.outcome() instanceof NotSent notSent
+        pauseIfRefused(provider, result.outcome());
+    }
+
+    // Without the pause, the whole backlog would be retried until its time limit and end in review.
+    private void pauseIfRefused(String provider, ProviderOutcome outcome) {
+        if (outcome instanceof NotSent notSent
                 && notSent.reason() == StopReason.CREDENTIALS_REFUSED
-                && controls.pauseBecause(notSent.reason().word(), provider)) {
+                && controls.pauseBecause(notSent.why(), provider)) {
             LOG.error(
-                    "credentials_refused: {} refuses our credentials, so sends to it are paused; fix them, then"
+                    "credentials_refused: {} refuses our credentials ({}), so sends to it are paused; fix them, then"
                             + " ./refunds resume {}",
                     provider,
+                    notSent.why(),
                     provider);
         }
     }

@@ -2,6 +2,8 @@ package dev.refundfence.provider;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderEvent;
@@ -60,6 +62,31 @@ public interface ProviderGateway {
      */
     default ProviderResult find(String providerRefundId) {
         return new ProviderResult(new ProviderOutcome.Unknown("nothing_to_look_up_by"), null);
+    }
+
+    /**
+     * Reads the order's payment. Called before a send if the contract's {@code readsPayment} says so.
+     *
+     * @param knownRefundedMinor what our books show as refunded at the provider; if its total differs, the refunds are listed
+     * @throws IllegalArgumentException for a malformed payment id
+     */
+    default PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
+        return new PaymentResult(PaymentRead.NONE, List.of(), List.of());
+    }
+
+    /**
+     * The result of reading a payment. The lists hold what was seen, also if a later request got no answer.
+     *
+     * @param refunds the listed refunds, ours included
+     * @param disputes those that are open or lost
+     */
+    record PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
+
+        /** Takes copies. */
+        public PaymentResult {
+            refunds = List.copyOf(refunds);
+            disputes = List.copyOf(disputes);
+        }
     }
 
     /**

@@ -24,6 +24,12 @@ public final class Providers {
         return byName.get(name);
     }
 
+    /** How many permits of that provider's rate limit one call takes; 1 if it is not configured here. */
+    public int permitsPerCall(String name) {
+        ProviderGateway gateway = byName.get(name);
+        return gateway == null ? 1 : gateway.contract().requestsPerSend();
+    }
+
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */
     public ProviderGateway get(String name) {
         ProviderGateway gateway = byName.get(name);

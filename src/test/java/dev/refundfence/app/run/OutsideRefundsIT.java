@@ -61,7 +61,7 @@ class OutsideRefundsIT {
     @Test
     void a_refund_that_only_a_listing_shows_stops_the_resend() {
         takes("listed");
-        STRIPE.refundByHand("pi_listed", 2_000);
+        STRIPE.beforeAnswering("pi_listed", () -> STRIPE.refundByHand("pi_listed", 2_000));
         STRIPE.injectFaults("pi_listed", StandInStripe.Fault.REQUEST_IS_LOST);
 
         refund("listed", "listed", 3_000);

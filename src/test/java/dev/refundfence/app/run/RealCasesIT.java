@@ -51,7 +51,7 @@ class RealCasesIT {
     @Test
     void refund_without_balance_waits_for_two_people_and_is_sent_until_stripe_forgets_its_refusal() {
         STRIPE.refuseNext("pi_poor", NO_MONEY);
-        refund("poor", "eur", "manual_review");
+        refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
 
         STRIPE.beforeAnswering("pi_poor", STRIPE::forgetKeys);
@@ -64,7 +64,7 @@ class RealCasesIT {
 
     @Test
     void thin_event_has_a_booked_refund_looked_up_and_a_snapshot_brings_its_bank_reference() {
-        refund("thin", "eur", "succeeded");
+        refund("thin", "succeeded");
         tell(STRIPE.event("evt_arn", "refund.updated", "pi_thin")
                 .replace(
                         "\"status\"",
@@ -90,7 +90,8 @@ class RealCasesIT {
 
     @Test
     void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
-        refund("rupees", "inr", "manual_review");
+        STRIPE.refundIn("pi_rupees", "inr");
+        refund("rupees", "manual_review");
         String id = caller.get("/v1/refunds/rupees/history")
                 .body()
                 .at("/observations/0/provider_refund_id")
@@ -110,7 +111,7 @@ class RealCasesIT {
     void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws TimeoutException {
         assumeFalse(STACK.temporal().isEmbedded(), "needs the temporal CLI on the PATH");
         STRIPE.refuseNext("pi_button", NO_MONEY);
-        refund("button", "eur", "manual_review");
+        refund("button", "manual_review");
         run("button").terminate("a mistake");
         SHOP.await("a new run", "button", () -> run("button").describe().getCloseTime() == null);
         WorkflowExecution cancelled = run("button").describe().getExecution();
@@ -136,7 +137,7 @@ class RealCasesIT {
 
     @Test
     void callers_text_is_stored_and_stands_in_no_history() {
-        takes("text", "eur");
+        takes("text");
         SHOP.refunds()
                 .request(new RefundOrder(
                         SCOPE, "by-client", "text", 100, "EUR", "for Miller", Map.of("name", "Miller")));
@@ -165,7 +166,7 @@ class RealCasesIT {
     @Test
     void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws TimeoutException {
         STRIPE.refuseNext("pi_before", NO_MONEY);
-        refund("before", "eur", "manual_review");
+        refund("before", "manual_review");
         owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
                 .update();
         resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
@@ -181,7 +182,7 @@ class RealCasesIT {
 
     @Test
     void signed_read_is_answered_while_its_tables_take_no_writes() throws SQLException {
-        takes("backup", "eur");
+        takes("backup");
         try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
                 var statement = backup.createStatement()) {
             statement.execute("LOCK TABLES request_nonces READ, payments READ");
@@ -206,7 +207,7 @@ class RealCasesIT {
 
     @Test
     void payment_takes_no_refund_after_stripe_told_of_its_dispute() {
-        takes("charged_back", "eur");
+        takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
         assertThat(caller.post("/v1/refunds", "late", OrdersCaller.refundBody("charged_back", 100, "EUR"))
@@ -214,13 +215,13 @@ class RealCasesIT {
                 .isEqualTo("payment_disputed");
     }
 
-    private static void takes(String payment, String currencyAtStripe) {
-        STRIPE.capture("pi_" + payment, 3000, currencyAtStripe);
+    private static void takes(String payment) {
+        STRIPE.capture("pi_" + payment, 3000, "eur");
         SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
     }
 
-    private static void refund(String key, String currencyAtStripe, String until) {
-        takes(key, currencyAtStripe);
+    private static void refund(String key, String until) {
+        takes(key);
         SHOP.refunds().request(RefundOrder.of(SCOPE, key, key, 1500, "EUR"));
         SHOP.awaitState(key, until);
     }

@@ -65,10 +65,10 @@ final class SharedStack {
                                         "cases",
                                         "by-hand",
                                         "disputes",
+                                        "reads",
                                         "approvals",
                                         "desk-shop",
                                         "thief"))
-                        .with("REFUNDS_PROVIDERS_STRIPE_PAYMENT_ID_PREFIX", "pi_")
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
                         .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
@@ -79,6 +79,7 @@ final class SharedStack {
                         .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_GBP", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_INR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_ISK", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_JPY", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)

@@ -132,11 +132,11 @@ class StripeIT {
 
     @Test
     void a_refusal_of_the_only_request_ends_the_refund() {
-        takes("byhand");
-        stripe.refundByHand("pi_byhand", 100);
-        asks("byhand");
+        takes("refused");
+        stripe.refuseNext("pi_refused", "\"param\":\"amount\"");
+        asks("refused");
 
-        assertThat(end("byhand")).isEqualTo("failed amount_refused, moved [100], booked 0, reserved 0");
+        assertThat(end("refused")).isEqualTo("failed amount_refused, moved [], booked 0, reserved 0");
     }
 
     @Test

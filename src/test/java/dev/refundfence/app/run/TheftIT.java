@@ -114,7 +114,7 @@ class TheftIT {
 
         assertThat(thief.register(new PaymentOrder("thief", "charge", "stripe", null, "ch_1", 1500, "TWD")))
                 .asString()
-                .contains("must begin with pi_");
+                .contains("must be its payment intent (pi_");
 
         assertThat(thief.register(payment("thief", "a".repeat(ProviderKey.MAX_LENGTH))))
                 .asString()

@@ -42,7 +42,8 @@ public final class StandInStripe implements AutoCloseable {
         KEY_IN_USE
     }
 
-    private record Payment(long captured, String currency) {}
+    /** {@code more}: further fields of its payment intent, each ending in a comma. */
+    private record Payment(long captured, String currency, String more) {}
 
     private record Refund(String id, String payment, long amount, String metadata, String status) {
         Refund as(String now) {
@@ -79,12 +80,16 @@ public final class StandInStripe implements AutoCloseable {
     private final Map<String, String> refusals = new HashMap<>();
     private final Map<String, Integer> hidden = new HashMap<>();
     private final Map<String, Runnable> beforeReply = new HashMap<>();
+    private final Map<String, String> refundCurrencies = new HashMap<>();
+    private final Map<String, String> disputes = new HashMap<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
 
     public StandInStripe() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
         server.createContext("/v1/refunds", this::serve);
+        server.createContext("/v1/payment_intents", this::serveRead);
+        server.createContext("/v1/disputes", this::serveRead);
         server.start();
     }
 
@@ -94,7 +99,22 @@ public final class StandInStripe implements AutoCloseable {
 
     /** Adds a payment; {@code captured} is in Stripe's unit. */
     public synchronized void capture(String payment, long captured, String currency) {
-        payments.put(payment, new Payment(captured, currency));
+        payments.put(payment, new Payment(captured, currency, ""));
+    }
+
+    /** Adds a Connect destination charge, whose money went to a seller. */
+    public synchronized void captureForSeller(String payment, long captured, String currency) {
+        payments.put(payment, new Payment(captured, currency, "\"transfer_data\":{\"destination\":\"acct_seller\"},"));
+    }
+
+    /** This payment's refunds are shown in another currency than the payment. */
+    public synchronized void refundIn(String payment, String currency) {
+        refundCurrencies.put(payment, currency);
+    }
+
+    /** Gives the whole payment a dispute in this status, without an event. It can still be refunded here. */
+    public synchronized void dispute(String payment, String status) {
+        disputes.put(payment, status);
     }
 
     /** Queues faults for this payment's next refund requests, one per request. */
@@ -181,13 +201,52 @@ public final class StandInStripe implements AutoCloseable {
                     ? refund(exchange.getRequestHeaders().getFirst("Idempotency-Key"), body, fields)
                     : path.endsWith("/refunds") ? list(fields.get("payment_intent")) : one(path);
             runBeforeReply(fields.get("payment_intent"));
-            if (reply.status() > 0) {
-                byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().set("Idempotent-Replayed", "" + reply.replayed());
-                exchange.sendResponseHeaders(reply.status(), bytes.length);
-                exchange.getResponseBody().write(bytes);
-            }
+            answer(exchange, reply);
         }
+    }
+
+    private void serveRead(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Map<String, String> fields = fields(exchange.getRequestURI().getRawQuery());
+            String path = exchange.getRequestURI().getPath();
+            answer(
+                    exchange,
+                    path.endsWith("/disputes")
+                            ? disputeList(fields.get("payment_intent"))
+                            : intent(path.substring(path.lastIndexOf('/') + 1), fields.get("expand[]")));
+        }
+    }
+
+    private static void answer(HttpExchange exchange, Reply reply) throws IOException {
+        if (reply.status() > 0) {
+            byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Idempotent-Replayed", "" + reply.replayed());
+            exchange.sendResponseHeaders(reply.status(), bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    private synchronized Reply intent(String id, String expand) {
+        Payment payment = payments.get(id);
+        if (payment == null) {
+            return error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
+        }
+        long refunded = moved(id).stream().mapToLong(Long::longValue).sum();
+        String charge = """
+            {"id":"ch_1","object":"charge","amount":%1$d,"amount_captured":%1$d,"amount_refunded":%2$d,"disputed":%3$b}\
+            """.formatted(payment.captured(), refunded, disputes.containsKey(id));
+        String latest = "latest_charge".equals(expand) ? charge : "\"ch_1\"";
+        return new Reply(200, """
+            {"id":"%s","object":"payment_intent","amount_received":%d,"currency":"%s",%s"latest_charge":%s}\
+            """.formatted(id, payment.captured(), payment.currency(), payment.more(), latest));
+    }
+
+    private synchronized Reply disputeList(String id) {
+        Payment payment = payments.get(id);
+        return new Reply(200, """
+            {"object":"list","has_more":false,"data":[{"id":"dp_%1$s","object":"dispute","amount":%2$d,"currency":"%3$s",\
+            "created":1700000000,"payment_intent":"%1$s","status":"%4$s"}]}\
+            """.formatted(id, payment.captured(), payment.currency(), disputes.get(id)));
     }
 
     // Runs the action outside the lock, because it may call this server.
@@ -278,7 +337,8 @@ public final class StandInStripe implements AutoCloseable {
             """.formatted(
                         refund.id(),
                         refund.amount(),
-                        payments.get(refund.payment()).currency(),
+                        refundCurrencies.getOrDefault(
+                                refund.payment(), payments.get(refund.payment()).currency()),
                         refund.payment(),
                         refund.metadata(),
                         refund.status());

@@ -241,8 +241,14 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
      * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
+     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before a send, because a send names no currency
      */
-    public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
+    public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents, boolean readsPayment) {
+
+        /** For a provider whose send names the currency. */
+        public Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
+            this(webhookIsProof, partial, exponents, false);
+        }
 
         /** Copies the map. Refuses an unknown currency and an exponent out of range. */
         public Terms {
@@ -261,6 +267,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
      */
     public Duration exchangeTimeout(int requests) {
         return wire.connect().plus(wire.read()).multipliedBy(requests);
+    }
+
+    /** How many requests a first send usually takes. Each call takes that many permits from the rate limit. */
+    public int requestsPerSend() {
+        return terms.readsPayment() ? 2 : 1;
     }
 
     /** How long before the key expires a resend must begin, so that it arrives in time. */

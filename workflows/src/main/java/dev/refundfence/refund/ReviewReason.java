@@ -24,6 +24,10 @@ public enum ReviewReason {
     EXCEEDS_REFUNDABLE,
     /** A refund made elsewhere may have paid the same debt, so no send may begin. */
     REFUNDED_OUTSIDE,
+    /** The provider has captured less of the payment than the caller has registered. */
+    CAPTURED_LESS,
+    /** The payment is of a kind that we do not support, such as one whose money went to a marketplace's seller. */
+    PAYMENT_UNSUPPORTED,
     /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */
     TRANSFER_UNAPPROVED,
     /** The provider declined every send because the account's balance is too low. */

@@ -1,8 +1,13 @@
 package dev.refundfence.refund;
 
 import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.PaymentRead.NoAnswer;
+import dev.refundfence.refund.PaymentRead.Refunds;
+import dev.refundfence.refund.PaymentRead.Shown;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +71,66 @@ public final class SendRules {
     public record OutsideRefund(
             String reference, @Nullable Money amount, long countedMinor, Instant countedAt, boolean awaitsLookUp) {}
 
-    /** Why the send may not begin; null if it may. */
+    /**
+     * The provider's word on the payment, where the contract asks for it.
+     *
+     * @param registered what the caller says was captured
+     * @param overruled the reasons of this refund's reviews that operators answered with a send
+     */
+    public record Read(PaymentRead answer, Money registered, Set<StopReason> overruled) {
+
+        /** Takes a copy. */
+        public Read {
+            overruled = Set.copyOf(overruled);
+        }
+    }
+
+    /** Why a send that needs a read of its payment may not begin; null if it may. */
+    public static @Nullable Refused refusal(Route route, Refund refund, Payment payment, Read read) {
+        Refused refusal = refusal(route, refund, payment);
+        if (route.pause() != null || route.serverChanged()) {
+            return refusal;
+        }
+        return switch (read.answer()) {
+            // Before the other rules: their amounts and limits mean nothing in the wrong currency.
+            case Shown shown
+            when !shown.captured().currency().equals(read.registered().currency()) ->
+                new Refused(StopReason.PAYMENT_CURRENCY_DIFFERS, difference(shown, read));
+            case Shown shown -> refusal == null ? refusal(shown, refund, read) : refusal;
+            case NoAnswer(NotSent notSent) -> refusal == null ? new Refused(notSent.reason(), notSent.why()) : refusal;
+        };
+    }
+
+    private static @Nullable Refused refusal(Shown shown, Refund refund, Read read) {
+        if (shown.refunds() == Refunds.INCLUDE_THIS_ONE) {
+            return new Refused(StopReason.UNREAD_EVIDENCE, "the provider already lists a refund with this key");
+        }
+        // The caller can clear the payment's flag, but not what the provider says now.
+        if (shown.disputeOpen()) {
+            return new Refused(StopReason.DISPUTED);
+        }
+        long captured = shown.captured().minor();
+        // A registration never changes, so operators may send a refund that the true amount covers.
+        if (captured < read.registered().minor()
+                && (captured < refund.amountMinor() || !read.overruled().contains(StopReason.CAPTURED_LESS))) {
+            return new Refused(StopReason.CAPTURED_LESS, difference(shown, read));
+        }
+        String unsupported = shown.unsupported();
+        if (unsupported != null && !read.overruled().contains(StopReason.PAYMENT_UNSUPPORTED)) {
+            return new Refused(StopReason.PAYMENT_UNSUPPORTED, unsupported);
+        }
+        return shown.refunds() == Refunds.UNEXPLAINED && !read.overruled().contains(StopReason.REFUNDS_UNEXPLAINED)
+                ? new Refused(
+                        StopReason.REFUNDS_UNEXPLAINED, "the provider has refunded more of this payment than it lists")
+                : null;
+    }
+
+    private static String difference(Shown shown, Read read) {
+        return "the provider has captured " + shown.captured() + ", but the payment is registered with "
+                + read.registered();
+    }
+
+    /** Why a send that needs no read may not begin; null if it may. */
     public static @Nullable Refused refusal(Route route, Refund refund, Payment payment) {
         if (route.pause() != null) {
             return new Refused(StopReason.PAUSED, "paused: " + route.pause());

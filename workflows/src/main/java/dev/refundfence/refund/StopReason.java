@@ -34,6 +34,18 @@ public enum StopReason {
     EXCEEDS_REFUNDABLE(Effect.REVIEW_UNLESS_IN_DOUBT, ReviewReason.EXCEEDS_REFUNDABLE),
     /** A refund made elsewhere may have paid the same debt. The note names that refund. */
     REFUNDED_OUTSIDE(Effect.REVIEW, ReviewReason.REFUNDED_OUTSIDE),
+    /** The contract requires the payment to be read first, and begin-call was given no answer. */
+    PAYMENT_UNREAD(Effect.WAIT),
+    /** The provider does not know the payment. One wrong API key must not fail every refund, so a person is asked. */
+    PAYMENT_NOT_FOUND(Effect.REVIEW, ReviewReason.REFUSED_FOR_NOW),
+    /** The provider took the payment in another currency than the caller has registered. */
+    PAYMENT_CURRENCY_DIFFERS(Effect.FAIL),
+    /** The provider has captured less than the caller has registered. */
+    CAPTURED_LESS(Effect.REVIEW, ReviewReason.CAPTURED_LESS),
+    /** Our request would not refund this kind of payment properly. The note says why. */
+    PAYMENT_UNSUPPORTED(Effect.REVIEW, ReviewReason.PAYMENT_UNSUPPORTED),
+    /** The provider has refunded more of the payment than our books and its own list explain. */
+    REFUNDS_UNEXPLAINED(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
     /** An earlier send is open, and the provider may have forgotten its key. */
     KEY_TOO_OLD(Effect.LOOK_UP),
 

@@ -158,6 +158,20 @@ enum PolicyRow {
             at once  | claim-send 0                 | outside | usual | 1 | review refunded_outside
             a resend | send 0 unknown, claim-send 1 | outside | usual | 2 | review refunded_outside
             """),
+    NOT_SENT_CURRENCY(
+            "NotSent", "the provider took the payment in another currency", "fail payment_currency_differs", """
+            at once | claim-send 0 | currency | usual | 1 | fail payment_currency_differs
+            """),
+    NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review captured_less", """
+            at once | claim-send 0 | less | usual | 1 | review captured_less
+            """),
+    NOT_SENT_UNSUPPORTED(
+            "NotSent", "the payment is of a kind that is not supported", "review payment_unsupported", """
+            at once | claim-send 0 | unsupported | usual | 1 | review payment_unsupported
+            """),
+    NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review refused_for_now", """
+            at once | claim-send 0 | no_payment | usual | 1 | review refused_for_now
+            """),
     NOT_SENT_DISPUTED(
             "NotSent",
             "`unknown-for` has passed, no send is open, the payment is disputed",

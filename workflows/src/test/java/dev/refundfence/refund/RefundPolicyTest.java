@@ -102,6 +102,10 @@ class RefundPolicyTest {
             case "lost" -> new NotSent(StopReason.DISPUTE_LOST);
             case "outside" -> new NotSent(StopReason.REFUNDED_OUTSIDE);
             case "exceeds" -> new NotSent(StopReason.EXCEEDS_REFUNDABLE);
+            case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
+            case "less" -> new NotSent(StopReason.CAPTURED_LESS);
+            case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
+            case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));
             case "mismatch" -> new Mismatch("amount");

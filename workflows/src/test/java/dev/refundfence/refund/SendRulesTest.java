@@ -3,10 +3,12 @@ package dev.refundfence.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.SendRules.OutsideRefund;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,6 +61,51 @@ class SendRulesTest {
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
         assertThat(SendRules.hold(refund, payment)).isEqualTo(hold);
+    }
+
+    /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            100 | nothing                    |                     |
+            101 | nothing                    |                     |
+                | nothing                    |                     | UNREACHABLE
+                | disputed                   |                     | DISPUTED
+            100 | USD                        |                     | PAYMENT_CURRENCY_DIFFERS
+            100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_DIFFERS
+            100 | USD, paused                |                     | PAUSED
+            100 | USD, new server            |                     | DATABASE_CHANGED
+            100 | disputed                   |                     | DISPUTED
+            100 | open at provider           | DISPUTED            | DISPUTED
+            99  | nothing                    |                     | CAPTURED_LESS
+            99  | nothing                    | PAYMENT_UNSUPPORTED | CAPTURED_LESS
+            30  | nothing                    | CAPTURED_LESS       |
+            29  | nothing                    | CAPTURED_LESS       | CAPTURED_LESS
+            99  | seller                     | CAPTURED_LESS       | PAYMENT_UNSUPPORTED
+            100 | seller                     | PAYMENT_UNSUPPORTED |
+            100 | unexplained                |                     | REFUNDS_UNEXPLAINED
+            100 | unexplained                | REFUNDS_UNEXPLAINED |
+            99  | lists it, open at provider |                     | UNREAD_EVIDENCE
+            """)
+    void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {
+        List<String> facts = List.of(known.split(", "));
+        Refunds refunds = facts.contains("lists it")
+                ? Refunds.INCLUDE_THIS_ONE
+                : facts.contains("unexplained") ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        PaymentRead answer = captured == null
+                ? new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("timeout"))
+                : new PaymentRead.Shown(
+                        new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
+                        facts.contains("seller") ? "a seller has the money" : null,
+                        facts.contains("open at provider"),
+                        refunds);
+
+        Refused refusal = SendRules.refusal(
+                new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
+                new SendRules.Refund(30, ACCEPTED, false, false, null),
+                new SendRules.Payment(facts.contains("disputed"), null, false, List.of()),
+                new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
+
+        assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }
 
     /** The facts such as "30 before" and "hint of 5 after". */

@@ -8,16 +8,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.provider.OrderComparison;
-import dev.refundfence.provider.stripe.StripeRequest.StripePayment;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +90,16 @@ final class StripeBody {
 
     /** A text field, at any depth; empty if there is none. */
     String string(String... path) {
+        JsonNode field = at(path);
+        return field.isTextual() ? field.textValue() : "";
+    }
+
+    private JsonNode at(String... path) {
         JsonNode field = json;
         for (String name : path) {
             field = field.path(name);
         }
-        return field.isTextual() ? field.textValue() : "";
+        return field;
     }
 
     /** The refund, if every field that matters is there and has the right type; else null. */
@@ -142,8 +149,60 @@ final class StripeBody {
     }
 
     // The id in a field, which may hold the expanded object instead.
-    String idIn(String field) {
-        return string(field).isEmpty() ? string(field, "id") : string(field);
+    String idIn(String... path) {
+        JsonNode field = at(path);
+        JsonNode id = field.isObject() ? field.path("id") : field;
+        return id.isTextual() ? id.textValue() : "";
+    }
+
+    /** The expanded object in a field; it has no fields if there is none. */
+    StripeBody object(String field) {
+        return new StripeBody(json.path(field), json.path(field).toString());
+    }
+
+    /** A field that holds a whole number of zero or more; else null. */
+    @Nullable
+    Long number(String field) {
+        JsonNode number = json.path(field);
+        return number.isIntegralNumber() && number.canConvertToLong() && number.longValue() >= 0
+                ? number.longValue()
+                : null;
+    }
+
+    /** A field that holds true or false; else null. */
+    @Nullable
+    Boolean flag(String field) {
+        return json.path(field).isBoolean() ? json.path(field).booleanValue() : null;
+    }
+
+    /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
+    @Nullable
+    Dispute dispute(@Nullable Instant reportedAt) {
+        List<String> payments = Stream.of(idIn("payment_intent"), idIn("charge"))
+                .filter(ID.asMatchPredicate())
+                .toList();
+        return payments.isEmpty() || !ID.matcher(string("id")).matches()
+                ? null
+                : new Dispute(string("id"), payments, disputeStatus(), amount(), reportedAt);
+    }
+
+    /** Whether this dispute is only an inquiry. That takes no money, and a refund is the usual way to end it. */
+    boolean isInquiry() {
+        return string("status").startsWith("warning_");
+    }
+
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. An unknown status
+    // counts as open, which stops refunds.
+    private Dispute.Status disputeStatus() {
+        return switch (string("status")) {
+            case "won" -> Dispute.Status.WON;
+            case "lost" -> Dispute.Status.LOST;
+            case "prevented" ->
+                string("payment_method_details", "card", "case_type").equals("block")
+                        ? Dispute.Status.WON
+                        : Dispute.Status.LOST;
+            default -> Dispute.Status.OPEN;
+        };
     }
 
     /** The items of a list page; null if this is not a list. */
@@ -158,7 +217,7 @@ final class StripeBody {
 
     /** Whether this is certainly the last page. */
     boolean isLastPage() {
-        return json.path("has_more").isBoolean() && !json.path("has_more").booleanValue();
+        return Objects.equals(flag("has_more"), false);
     }
 
     Reply reply(String defaultStatus) {
@@ -221,9 +280,8 @@ final class StripeBody {
 
         /** The fields that differ from the order, with their values; empty if none does. */
         String differenceFrom(CallOrder order) {
-            StripePayment payment = new StripePayment(order.providerPaymentId());
             OrderComparison comparison = new OrderComparison()
-                    .field(payment.field(), payment.isIntent() ? paymentIntent : charge, payment.id())
+                    .field("payment_intent", paymentIntent, order.providerPaymentId())
                     .field("amount", wireAmount, StripeAmounts.toWire(order.amount()))
                     .field("currency", currency, order.amount().currency().toLowerCase(Locale.ROOT));
             if (providerKey != null) {

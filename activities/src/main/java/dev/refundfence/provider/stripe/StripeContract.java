@@ -44,7 +44,8 @@ public final class StripeContract {
 
     // Webhooks arrive late, twice and in any order, so they are hints. A refund may be returned, with no documented
     // deadline.
-    private static final Terms TERMS = new Terms(false, true, StripeAmounts.COARSER_THAN_ISO);
+    // A refund request has no currency, so the payment is read first.
+    private static final Terms TERMS = new Terms(false, true, StripeAmounts.COARSER_THAN_ISO, true);
 
     private StripeContract() {}
 

@@ -11,7 +11,6 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
-import dev.refundfence.provider.stripe.StripeRequest.StripePayment;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -27,7 +26,7 @@ import java.util.function.UnaryOperator;
 /** Stripe's adapter, for version 1 of its API. Thread-safe. */
 public final class StripeGateway implements ProviderGateway {
 
-    private static final String REFUNDS = "/v1/refunds";
+    static final String REFUNDS = "/v1/refunds";
     private static final int LARGEST_PAGE = 100;
 
     private final StripeSettings settings;
@@ -58,7 +57,7 @@ public final class StripeGateway implements ProviderGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        new StripePayment(providerPaymentId);
+        StripeRequest.requirePaymentIntent(providerPaymentId);
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
@@ -95,8 +94,7 @@ public final class StripeGateway implements ProviderGateway {
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                StripePayment payment = new StripePayment(order.providerPaymentId());
-                String list = REFUNDS + "?" + payment.field() + "=" + payment.id() + "&limit=" + LARGEST_PAGE;
+                String list = listOf(REFUNDS, order);
                 yield StripeReplies.fromList(
                         order,
                         contract.lookup().maxRequests(),
@@ -104,6 +102,18 @@ public final class StripeGateway implements ProviderGateway {
                                 list + last.map(id -> "&starting_after=" + id).orElse("")));
             }
         };
+    }
+
+    /** The path of the first page of the payment's refunds or disputes. */
+    static String listOf(String path, CallOrder order) {
+        StripeRequest.requirePaymentIntent(order.providerPaymentId());
+        return path + "?payment_intent=" + order.providerPaymentId() + "&limit=" + LARGEST_PAGE;
+    }
+
+    @Override
+    public PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
+        requirePaymentId(order.providerPaymentId());
+        return StripePayments.read(order, knownRefundedMinor, contract.lookup().maxRequests(), wire::get);
     }
 
     @Override

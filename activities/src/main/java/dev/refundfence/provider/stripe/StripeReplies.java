@@ -196,7 +196,7 @@ final class StripeReplies {
     }
 
     /** Whether the error is Stripe's. A proxy may forward a request and then reject the reply. */
-    private static boolean isFromStripe(StripeBody body) {
+    static boolean isFromStripe(StripeBody body) {
         return ERRORS.contains(body.string("error", "type"));
     }
 

@@ -23,6 +23,7 @@ record StripeRequest(String version, String form) {
 
     static final String OPERATION_KEY = "operation_key";
 
+    private static final Pattern PAYMENT_INTENT = Pattern.compile("pi_[A-Za-z0-9_]{1,250}");
     private static final String VERSION = "Stripe-Version: ";
     private static final String END_OF_HEAD = "\n\n";
     private static final Pattern STORED =
@@ -30,16 +31,12 @@ record StripeRequest(String version, String form) {
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(CallOrder order) {
-        StripePayment payment = new StripePayment(order.providerPaymentId());
+        requirePaymentIntent(order.providerPaymentId());
         RefundCreateParams.Builder refund = RefundCreateParams.builder()
+                .setPaymentIntent(order.providerPaymentId())
                 .setAmount(StripeAmounts.toWire(order.amount()))
                 .putMetadata(PROVIDER_KEY, order.providerKey().value())
                 .putMetadata(OPERATION_KEY, order.key().operationKey().value());
-        if (payment.isIntent()) {
-            refund.setPaymentIntent(payment.id());
-        } else {
-            refund.setCharge(payment.id());
-        }
         return new StripeRequest(
                 Stripe.API_VERSION, FormEncoder.createQueryString(refund.build().toMap()));
     }
@@ -69,29 +66,13 @@ record StripeRequest(String version, String form) {
     }
 
     /**
-     * A {@code provider_payment_id} at Stripe: a payment intent ({@code pi_…}) or a charge ({@code ch_…}, or {@code py_…} if not paid
-     * by card).
+     * Throws {@link IllegalArgumentException} for any other id. If a charge's id were taken too, one payment could be registered twice,
+     * with two owners and two balances.
      */
-    record StripePayment(String id) {
-
-        private static final Pattern FORM = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
-
-        /** Throws {@link IllegalArgumentException} for another format. */
-        StripePayment {
-            if (!FORM.matcher(id).matches()) {
-                throw new IllegalArgumentException(
-                        "provider_payment_id of a Stripe payment must be a payment intent (pi_…) or a charge (ch_…), not "
-                                + id);
-            }
-        }
-
-        boolean isIntent() {
-            return id.startsWith("pi_");
-        }
-
-        /** The name of its field in requests and replies. */
-        String field() {
-            return isIntent() ? "payment_intent" : "charge";
+    static void requirePaymentIntent(String id) {
+        if (!PAYMENT_INTENT.matcher(id).matches()) {
+            throw new IllegalArgumentException(
+                    "provider_payment_id of a Stripe payment must be its payment intent (pi_…), not " + id);
         }
     }
 }

@@ -17,10 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads Stripe's webhooks. Stripe's library only verifies the signature. The event is parsed here, so that an endpoint may use a
@@ -39,24 +37,27 @@ public final class StripeWebhooks implements WebhookReader {
 
     private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
 
+    private final String account;
     private final List<String> secrets;
     private final Clock clock;
 
     /**
      * A reader that accepts any of these secrets.
      *
+     * @param account as in {@link StripeSettings}; events of another account or mode are ignored
      * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
      * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */
-    public StripeWebhooks(List<String> secrets) {
-        this(secrets, Clock.systemUTC());
+    public StripeWebhooks(String account, List<String> secrets) {
+        this(account, secrets, Clock.systemUTC());
     }
 
-    StripeWebhooks(List<String> secrets, Clock clock) {
+    StripeWebhooks(String account, List<String> secrets, Clock clock) {
         if (secrets.isEmpty()
                 || !secrets.stream().allMatch(secret -> SECRET.matcher(secret).matches())) {
             throw new IllegalArgumentException("must be signing secrets of Stripe's webhook endpoints, whsec_…");
         }
+        this.account = account;
         this.secrets = List.copyOf(secrets);
         this.clock = clock;
     }
@@ -83,7 +84,7 @@ public final class StripeWebhooks implements WebhookReader {
             return new Forged("signed in the future");
         }
         return secrets.stream().anyMatch(secret -> isSignedWith(secret, header, text))
-                ? StripeEvents.read(text)
+                ? StripeEvents.read(account, text)
                 : new Forged("signature or time is wrong");
     }
 
@@ -99,13 +100,20 @@ public final class StripeWebhooks implements WebhookReader {
     static final class StripeEvents {
         private StripeEvents() {}
 
-        static WebhookMessage read(String text) {
+        static WebhookMessage read(String account, String text) {
             StripeBody event = StripeBody.of(text);
+            if (isOfAnotherAccount(event, account)) {
+                return new WebhookMessage.Ignored();
+            }
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.ofEvent();
             if (type.startsWith("charge.dispute.")) {
-                return dispute(event, object).orElseGet(() -> unreadable(id, event, "unreadable_dispute"));
+                Dispute dispute = object.dispute(event.madeAt());
+                if (dispute == null) {
+                    return unreadable(id, event, "unreadable_dispute");
+                }
+                return object.isInquiry() ? new WebhookMessage.Ignored() : new WebhookMessage.Disputed(dispute);
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
             ProviderEvent refund = StripeReplies.report(id, object);
@@ -121,41 +129,12 @@ public final class StripeWebhooks implements WebhookReader {
                     : unreadable(id, event, "unreadable_event");
         }
 
-        /** Empty if the dispute names no payment, as in a thin event. */
-        private static Optional<WebhookMessage> dispute(StripeBody event, StripeBody dispute) {
-            List<String> payments = Stream.of("payment_intent", "charge")
-                    .map(dispute::idIn)
-                    .filter(StripeEvents::isId)
-                    .toList();
-            if (payments.isEmpty() || !isId(dispute.string("id"))) {
-                return Optional.empty();
-            }
-            String status = dispute.string("status");
-            // An inquiry takes no money, and a refund is the usual way to end it.
-            return Optional.of(
-                    status.startsWith("warning_")
-                            ? new WebhookMessage.Ignored()
-                            : new WebhookMessage.Disputed(new Dispute(
-                                    dispute.string("id"),
-                                    payments,
-                                    status(dispute),
-                                    dispute.amount(),
-                                    event.madeAt())));
-        }
-
-        // A prevented dispute was either blocked, or resolved by giving the cardholder the money. An unknown status
-        // counts as open, which stops refunds.
-        private static Dispute.Status status(StripeBody dispute) {
-            return switch (dispute.string("status")) {
-                case "won" -> Dispute.Status.WON;
-                case "lost" -> Dispute.Status.LOST;
-                case "prevented" ->
-                    dispute.string("payment_method_details", "card", "case_type")
-                                    .equals("block")
-                            ? Dispute.Status.WON
-                            : Dispute.Status.LOST;
-                default -> Dispute.Status.OPEN;
-            };
+        // A Connect endpoint gets the sellers' events, and those of both modes. Our key finds none of their objects.
+        private static boolean isOfAnotherAccount(StripeBody event, String account) {
+            String named = event.string("account");
+            Boolean live = event.flag("livemode");
+            return (!named.isEmpty() && !account.startsWith(named + "/"))
+                    || (live != null && !account.endsWith(live ? "/live" : "/test"));
         }
 
         private static WebhookMessage unreadable(String id, StripeBody event, String why) {

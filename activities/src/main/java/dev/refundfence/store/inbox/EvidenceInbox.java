@@ -28,8 +28,10 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.ReportedRefunds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -148,17 +150,35 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Stores, as hints, the refunds that the look-up of one of ours has listed besides it. Skips our other refunds. Idempotent,
+     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips our own refunds. Idempotent,
      * also after a {@link CommitUnknownException}.
      */
     public void storeListed(String provider, String account, List<ProviderEvent> listed) {
         EvidenceSource source = new EvidenceSource(provider, account, false);
+        Set<String> ourKeys = ourKeys(source, listed);
         for (ProviderEvent event : listed) {
-            if (transactions.read(sql -> find(sql, source, event.about()) == null)) {
+            if (!ourKeys.contains(event.about().providerKey())
+                    && transactions.read(sql -> find(sql, source, event.about()) == null)) {
                 String status = event.reply().statusWord();
                 store(source, "lookup", "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
             }
         }
+    }
+
+    // One statement, because each of a payment's concurrent refunds lists all the others.
+    private Set<String> ourKeys(EvidenceSource source, List<ProviderEvent> listed) {
+        List<String> keys = listed.stream()
+                .map(event -> event.about().providerKey())
+                .filter(Objects::nonNull)
+                .toList();
+        return keys.isEmpty()
+                ? new HashSet<>()
+                : transactions.read(sql -> sql.select(REFUND_JOBS.PROVIDER_KEY)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.PROVIDER.eq(source.provider()))
+                        .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(source.account()))
+                        .and(REFUND_JOBS.PROVIDER_KEY.in(keys))
+                        .fetchSet(REFUND_JOBS.PROVIDER_KEY));
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,15 +69,24 @@ public final class FencedCalls {
         this.beginWithin = beginWithin;
     }
 
+    /** Begin-call without a read of the payment. */
+    public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
+        return begin(fence, kind, PaymentRead.NONE, request);
+    }
+
     /**
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
+     *
+     * <p>If nothing else stops a send but its payment must be read first, the refusal is {@code PAYMENT_UNREAD} and nothing is stored.
+     * The caller then reads {@link #paymentToRead} at the provider, and begins again with the answer.
      *
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the
      *     order
      * @throws IllegalStateException if the claim was granted for the other kind of call
      */
-    public BeginAnswer begin(Fence fence, NextAction kind, Function<CallOrder, @Nullable String> request) {
+    public BeginAnswer begin(
+            Fence fence, NextAction kind, PaymentRead read, Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
@@ -89,17 +100,21 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new Refused(StopReason.ALREADY_BEGUN));
             }
-            Refused refusal = refusal(refund, claim);
+            Refused refusal = refusal(refund, claim, read);
+            if (needsRead(refusal)) {
+                return TransactionResult.rollBack(new Refused(StopReason.PAYMENT_UNREAD));
+            }
             if (refusal == null && kind == NextAction.SEND) {
                 refusal = prepareSend(refund, request);
             }
             int rows = PlainSql.execute(
                     sql,
-                    "UPDATE refund_attempts SET called_at = ?, stop_reason = ?, detail = ? WHERE job_id = ? AND attempt = ? AND "
-                            + "called_at IS NULL",
+                    "UPDATE refund_attempts SET called_at = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE job_id = ? AND "
+                            + "attempt = ? AND called_at IS NULL",
                     refusal == null ? refund.now() : null,
                     refusal == null ? null : refusal.reason().word(),
                     refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH),
+                    read instanceof PaymentRead.NoAnswer missing ? retryAfterMillis(missing.notSent()) : null,
                     fence.jobId(),
                     fence.attempt().number());
             if (rows != 1) {
@@ -107,11 +122,33 @@ public final class FencedCalls {
             }
             return TransactionResult.commit(refusal == null ? new Begun(refund.order()) : refusal);
         });
-        transactions.report(new MetricEvent.CallRequested(answer));
+        if (!needsRead(answer)) {
+            transactions.report(new MetricEvent.CallRequested(answer));
+        }
         return answer;
     }
 
-    private @Nullable Refused refusal(LockedRefund refund, RefundFacts.Call claim) {
+    /** Whether begin-call asks for a read of the payment. */
+    public static boolean needsRead(@Nullable BeginAnswer answer) {
+        return answer instanceof Refused refused && refused.reason() == StopReason.PAYMENT_UNREAD;
+    }
+
+    /**
+     * What the read of a payment starts from.
+     *
+     * @param knownRefundedMinor taken before the read, so that the provider's total includes all of it
+     */
+    public record PaymentToRead(CallOrder order, long knownRefundedMinor) {}
+
+    /** Null if the claim was superseded. */
+    public @Nullable PaymentToRead paymentToRead(Fence fence) {
+        return transactions
+                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
+                        .map(refund -> new PaymentToRead(refund.order(), SendFacts.knownRefundedMinor(refund))))
+                .orElse(null);
+    }
+
+    private @Nullable Refused refusal(LockedRefund refund, RefundFacts.Call claim, PaymentRead read) {
         RefundJobsRecord row = refund.row;
         boolean send = claim.kind() == NextAction.SEND;
         if (send ? !refund.history().unread().isEmpty() : EvidenceRule.hasUnreadProof(refund)) {
@@ -121,26 +158,33 @@ public final class FencedCalls {
         if (contract == null || !row.getProviderAccount().equals(accounts.apply(row.getProvider()))) {
             return new Refused(StopReason.WRONG_ACCOUNT);
         }
-        Refused refusal = send ? sendRefusal(refund, contract) : null;
-        if (refusal != null) {
+        Refused refusal = send ? sendRefusal(refund, contract, read) : null;
+        if (refusal != null && !needsRead(refusal)) {
             return refusal;
         }
-        Duration longest = contract.exchangeTimeout(send ? 1 : contract.lookup().maxRequests());
+        int requestsToSend = needsRead(refusal) ? contract.requestsPerSend() : 1;
+        Duration longest = contract.exchangeTimeout(
+                send ? requestsToSend : contract.lookup().maxRequests());
         if (refund.now().plus(longest).isAfter(row.getLeaseUntil())) {
             return new Refused(StopReason.LEASE_TOO_SHORT);
         }
-        return refund.now().isAfter(claim.claimedAt().plus(beginWithin)) ? new Refused(StopReason.CLAIM_TOO_OLD) : null;
+        Duration oldest =
+                read instanceof PaymentRead.Shown ? beginWithin.plus(contract.exchangeTimeout(1)) : beginWithin;
+        return refund.now().isAfter(claim.claimedAt().plus(oldest)) ? new Refused(StopReason.CLAIM_TOO_OLD) : refusal;
     }
 
-    private static @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract) {
+    private static @Nullable Refused sendRefusal(LockedRefund refund, ProviderContract contract, PaymentRead read) {
         RefundHistory history = refund.history();
+        RefundFacts facts = history.facts(refund.row);
         // The key's age is checked here, because backoff, the gate and pauses can delay a call for any time after it
         // was decided.
         var route = new SendRules.Route(
-                history.pause(),
-                history.serverChanged(),
-                history.facts(refund.row).isKeyTooOld(contract, refund.now()));
-        return SendRules.refusal(route, SendFacts.refund(refund), SendFacts.payment(refund));
+                history.pause(), history.serverChanged(), facts.isKeyTooOld(contract, refund.now()));
+        // A send in doubt had its own read, and its money may be in the provider's total.
+        return contract.terms().readsPayment() && !facts.hasSendInDoubt(contract)
+                ? SendRules.refusal(
+                        route, SendFacts.refund(refund), SendFacts.payment(refund), SendFacts.read(refund, read))
+                : SendRules.refusal(route, SendFacts.refund(refund), SendFacts.payment(refund));
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
@@ -197,10 +241,6 @@ public final class FencedCalls {
             return Stored.NO_REFUND;
         }
         ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
-        Duration requested = notSent == null ? null : notSent.retryAfter();
-        Long retryAfter = requested == null
-                ? null
-                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
         // By claim id, because after lost commits another claim may have the same attempt number.
         PlainSql.execute(
                 refund.sql,
@@ -209,13 +249,20 @@ public final class FencedCalls {
                 outcome.word(),
                 notSent == null ? null : notSent.reason().word(),
                 OutcomeColumns.detail(outcome),
-                retryAfter,
+                notSent == null ? null : retryAfterMillis(notSent),
                 result.fence().claimId().toString());
         boolean late = !result.fence().equals(refund.holder());
         if (result.reply() != null) {
             observe(refund, result, result.reply(), late);
         }
         return late ? Stored.LATE : Stored.IN_TIME;
+    }
+
+    private static @Nullable Long retryAfterMillis(ProviderOutcome.NotSent notSent) {
+        Duration requested = notSent.retryAfter();
+        return requested == null
+                ? null
+                : Collections.min(List.of(requested, Backoff.LONGEST_ASKED_FOR)).toMillis();
     }
 
     /**

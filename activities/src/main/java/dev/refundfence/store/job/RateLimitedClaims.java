@@ -3,6 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundKey;
@@ -21,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToIntFunction;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
@@ -51,9 +53,19 @@ public final class RateLimitedClaims {
 
     /** {@code callsPerSecond} holds the configured rate of each provider. A rate set by an operator overrides it. */
     public RateLimitedClaims(Transactions transactions, Claims claims, Map<String, Double> callsPerSecond) {
+        this(transactions, claims, callsPerSecond, provider -> 1);
+    }
+
+    /** The same, where each call counts as {@code permitsPerCall} of that provider, because a send takes several requests. */
+    public RateLimitedClaims(
+            Transactions transactions,
+            Claims claims,
+            Map<String, Double> callsPerSecond,
+            ToIntFunction<String> permitsPerCall) {
         this.transactions = transactions;
         this.claims = claims;
-        callsPerSecond.forEach((provider, rate) -> rateLimits.put(provider, new RateLimit(provider, rate)));
+        callsPerSecond.forEach((provider, rate) ->
+                rateLimits.put(provider, new RateLimit(provider, rate, permitsPerCall.applyAsInt(provider))));
     }
 
     /** The fast lane: like {@link Claims#claim}, with {@code NEEDS_GATE} if the rate limit has no room. */
@@ -132,6 +144,7 @@ public final class RateLimitedClaims {
     private final class RateLimit {
         private final String provider;
         private final double configured;
+        private final int permitsPerCall;
         // One thread at a time, so that a burst takes one connection.
         private final ReentrantLock paying = new ReentrantLock(true);
         private volatile Allotment allotment = new Allotment(new AtomicLong(), System.nanoTime());
@@ -139,9 +152,10 @@ public final class RateLimitedClaims {
         private final AtomicLong used = new AtomicLong(1);
         private volatile long inDebtUntil = System.nanoTime();
 
-        RateLimit(String provider, double configured) {
+        RateLimit(String provider, double configured, int permitsPerCall) {
             this.provider = provider;
             this.configured = configured;
+            this.permitsPerCall = permitsPerCall;
         }
 
         boolean take() {
@@ -210,7 +224,7 @@ public final class RateLimitedClaims {
             }
             setDebt(sql, account, account.debtAfterGate());
             return TransactionResult.commit(
-                    Optional.of(workersLag(sql, account.now()) ? LONGEST_WAIT : account.waitForRoom()));
+                    Optional.of(workersLag(sql, provider, account.now()) ? LONGEST_WAIT : account.waitForRoom()));
         }
 
         /** Null while another instance has the lock. The statement never waits, so its clock is current. */
@@ -227,7 +241,7 @@ public final class RateLimitedClaims {
             if (row != null) {
                 double rate = row.value3() == null ? configured : row.value3().doubleValue();
                 return new Account(row.value1(), Duration.between(row.value1(), row.value2()), Duration.ofNanos((long)
-                        Math.ceil(1e9 / rate)));
+                        Math.ceil(1e9 * permitsPerCall / rate)));
             }
             if (sql.fetchExists(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(provider))) {
                 return null;
@@ -249,9 +263,11 @@ public final class RateLimitedClaims {
     }
 
     // If so, the gate slows down. Otherwise claims would pile up until all were too old to begin their call.
-    private static boolean workersLag(DSLContext sql, Instant now) {
+    // Only this provider's claims count, because a slow read of a payment looks the same and must not slow the others.
+    private static boolean workersLag(DSLContext sql, String provider, Instant now) {
         return sql.fetchExists(
-                REFUND_ATTEMPTS,
+                REFUND_ATTEMPTS.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID)),
+                REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_ATTEMPTS.ENDED_AS.isNull(),
                 REFUND_ATTEMPTS.CALLED_AT.isNull(),
                 REFUND_ATTEMPTS.CLAIMED_AT.between(now.minus(ABANDONED), now.minus(LAGGING)));

@@ -52,13 +52,12 @@ class StripeGatewayTest {
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
         assertThat(request.substring(request.indexOf("\n\n") + 2).split("&"))
                 .containsExactlyInAnyOrder(FORM.split("&"));
-        assertThat(gateway(UNREACHABLE).render(order("ch_1", new Money(2790, "ISK"), null)))
-                .contains("charge=ch_1", "amount=279000")
-                .doesNotContain("payment_intent");
+        assertThat(gateway(UNREACHABLE).render(order("pi_1", new Money(2790, "ISK"), null)))
+                .contains("amount=279000");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "pi_", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
+    @ValueSource(strings = {"", "pi_", "ch_1", "py_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
     void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));

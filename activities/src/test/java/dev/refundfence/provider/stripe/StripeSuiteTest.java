@@ -77,7 +77,7 @@ class StripeSuiteTest extends WebhookSuite {
 
         @Override
         public WebhookReader webhooks() {
-            return new StripeWebhooks(List.of(WEBHOOK_SECRET));
+            return new StripeWebhooks("acct_1/test", List.of(WEBHOOK_SECRET));
         }
 
         @Override

@@ -35,8 +35,8 @@ class StripeWebhooksTest {
     private static final String OLD = "whsec_" + "o".repeat(32);
     private static final String NEW = "whsec_" + "n".repeat(32);
     private static final long NOW = 1_800_000_000;
-    private static final StripeWebhooks READER =
-            new StripeWebhooks(List.of(OLD, NEW), Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC));
+    private static final StripeWebhooks READER = new StripeWebhooks(
+            "acct_1/test", List.of(OLD, NEW), Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC));
 
     private static WebhookMessage read(String header, String body) {
         return READER.read(Map.of("stripe-signature", List.of(header)), body.getBytes(StandardCharsets.UTF_8));
@@ -101,6 +101,22 @@ class StripeWebhooksTest {
                 .isEqualTo(new Failed("re_1", "failed"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "livemode":false                         | Authentic | Disputed
+            "livemode":false,"account":"acct_1"      | Authentic | Disputed
+            "livemode":false,"account":"acct_seller" | Ignored   | Ignored
+            "livemode":true                          | Ignored   | Ignored
+            """)
+    void an_event_of_another_account_or_mode_is_ignored(String fields, String ofRefund, String ofDispute) {
+        assertThat(List.of(
+                        body("refund.created", refund("succeeded")),
+                        body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))
+                .map(body -> "{" + fields + "," + body.substring(1))
+                .map(body -> read(signed(OLD, body, NOW), body).getClass().getSimpleName())
+                .containsExactly(ofRefund, ofDispute);
+    }
+
     @Test
     void a_refunded_charge_reports_its_newest_refund_if_it_names_any() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
@@ -129,9 +145,9 @@ class StripeWebhooksTest {
 
     @Test
     void nothing_but_secrets_is_taken_as_a_secret() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new StripeWebhooks(List.of()));
+        assertThatIllegalArgumentException().isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of()));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new StripeWebhooks(List.of(OLD, "hidden")))
+                .isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of(OLD, "hidden")))
                 .withMessageNotContaining("hidden");
     }
 
@@ -145,7 +161,8 @@ class StripeWebhooksTest {
                 "v2.core.event_destination.ping"
             })
     void an_event_that_shows_no_refund_of_a_payment_is_ignored(String type) {
-        assertThat(StripeEvents.read(body(type, "{\"id\":\"x_1\"}"))).isEqualTo(new WebhookMessage.Ignored());
+        assertThat(StripeEvents.read("acct_1/test", body(type, "{\"id\":\"x_1\"}")))
+                .isEqualTo(new WebhookMessage.Ignored());
     }
 
     @ParameterizedTest
@@ -167,7 +184,7 @@ class StripeWebhooksTest {
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
                 """.formatted(word, kind);
-        assertThat(StripeEvents.read(event))
+        assertThat(StripeEvents.read("acct_1/test", event))
                 .isEqualTo(
                         status == null
                                 ? new WebhookMessage.Ignored()
@@ -184,7 +201,7 @@ class StripeWebhooksTest {
     void a_dispute_with_an_unusable_amount_has_none(String amount) {
         String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
                 + amount + "}";
-        assertThat(StripeEvents.read(body("charge.dispute.closed", dispute)))
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.closed", dispute)))
                 .isInstanceOfSatisfying(
                         WebhookMessage.Disputed.class,
                         read -> assertThat(read.dispute().amount()).isNull());

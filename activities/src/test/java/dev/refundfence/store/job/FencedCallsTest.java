@@ -13,7 +13,10 @@ import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
@@ -28,6 +31,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,6 +216,42 @@ class FencedCallsTest {
         store.endedWithoutReply(fence, new Unknown("timeout"));
         store.endedWithoutReply(fence, new NotSent("refused"));
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6, ", "0, 13, CLAIM_TOO_OLD", "6, 0, CLAIM_TOO_OLD"})
+    void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
+        ProviderContract reading = StoreFixture.CONTRACT
+                .with(new ProviderContract.Terms(false, true, Map.of(), true))
+                .with(new ProviderContract.Wire(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
+        FencedCalls calls =
+                new FencedCalls(store.transactions, any -> reading, StoreFixture::account, CallLimits.BEGIN_WITHIN);
+        Fence fence = store.held();
+        store.rows.goesBy(fence.jobId(), before + " SECOND");
+
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, order -> "request");
+        if (FencedCalls.needsRead(answer)) {
+            store.rows.goesBy(fence.jobId(), during + " SECOND");
+            Money plenty =
+                    new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
+            var shown = new PaymentRead.Shown(plenty, null, false, PaymentRead.Refunds.EXPLAINED);
+            answer = calls.begin(fence, NextAction.SEND, shown, order -> "request");
+        }
+
+        assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
+    }
+
+    @Test
+    void send_does_not_begin_unless_the_lease_also_covers_the_read() {
+        Duration most = Duration.ofSeconds(9);
+        ProviderContract slow = StoreFixture.CONTRACT
+                .with(new ProviderContract.Terms(false, true, Map.of(), true))
+                .with(new ProviderContract.Wire(most, most, 1));
+        FencedCalls calls =
+                new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+
+        assertThat(calls.begin(store.held(), NextAction.SEND, order -> "request"))
+                .isEqualTo(new Refused(StopReason.LEASE_TOO_SHORT));
     }
 
     @Test

@@ -127,6 +127,16 @@ class RateLimitedClaimsTest {
     }
 
     @Test
+    void call_of_two_requests_takes_two_permits() {
+        Instant start = store.transactions.read(DatabaseClock::read);
+        atGate(
+                new RateLimitedClaims(
+                        store.transactions, store.claims, Map.of(StoreFixture.LEDGER, ONE_CALL), any -> 2),
+                store.accepted());
+        assertThat(paidUntil()).isAfterOrEqualTo(start.plusSeconds(2_000));
+    }
+
+    @Test
     void idle_instances_draw_little_and_leave_room_for_each_other() {
         long job = store.accepted();
         fast(instance(1_000), job);

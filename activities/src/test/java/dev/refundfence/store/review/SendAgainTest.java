@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** An operator's send_again after declines, at a provider that evaluates a declined request again. */
 @Tag("service")
 class SendAgainTest {
-    private static final ProviderContract CONTRACT = StripeContract.USUAL;
+    private static final ProviderContract CONTRACT = StripeContract.USUAL.with(StoreFixture.CONTRACT.terms());
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

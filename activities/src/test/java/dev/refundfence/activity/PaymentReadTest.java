@@ -1,0 +1,187 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.PaymentRead.Refunds;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.StopReason;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.review.Resolution;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A payment of 100.00 EUR at a provider that must be asked about it before a send. */
+@Tag("service")
+class PaymentReadTest {
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static StoreFixture store;
+
+    /** For each read, the refunded total in our books. */
+    private final List<Long> reads = new ArrayList<>();
+
+    private final List<Dispute> disputes = new ArrayList<>();
+    private PaymentRead answer = shown(OnePayment.CAPTURED, null, Refunds.EXPLAINED);
+    private boolean losesRequests;
+
+    private final DashboardProvider provider = new DashboardProvider("read-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderContract contract() {
+            return CONTRACT.with(new ProviderContract.Terms(false, true, Map.of(), true));
+        }
+
+        @Override
+        public PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
+            reads.add(knownRefundedMinor);
+            return new PaymentResult(
+                    answer,
+                    refunds.stream()
+                            .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
+                            .toList(),
+                    disputes);
+        }
+
+        @Override
+        public ProviderResult send(CallOrder order) {
+            return losesRequests ? silence() : super.send(order);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @AfterEach
+    void resume() {
+        store.rows.execute("UPDATE provider_controls SET sends_paused = FALSE");
+    }
+
+    @Test
+    void our_own_refunds_do_not_stop_each_other_and_only_booked_ones_explain_the_total() {
+        long first = books.accept(3_000);
+        long second = books.accept(3_000);
+
+        assertThat(List.of(turn(first), turn(second))).containsOnly("succeeded");
+        assertThat(reads).containsExactly(0L, 3_000L);
+        assertThat(books.entries()).isEmpty();
+    }
+
+    @Test
+    void a_resend_is_not_preceded_by_a_read() {
+        long job = books.accept(3_000);
+        losesRequests = true;
+        turn(job);
+        losesRequests = false;
+        turn(job);
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+        assertThat(reads).hasSize(1);
+    }
+
+    @Test
+    void a_refund_that_only_the_read_shows_is_looked_up_and_stops_the_send() {
+        provider.make(null, 2_000);
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        books.lookUp();
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(provider.refunds).hasSize(1);
+
+        sendAgain(job);
+        assertThat(turn(job)).isEqualTo("succeeded");
+        assertThat(reads).containsExactly(0L, 2_000L);
+    }
+
+    @Test
+    void a_refund_that_is_listed_under_its_key_before_its_first_send_is_looked_up_instead() {
+        long job = books.accept(3_000);
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        answer = shown(OnePayment.CAPTURED, null, Refunds.INCLUDE_THIS_ONE);
+
+        assertThat(List.of(turn(job), turn(job))).containsExactly("ready", "succeeded");
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+    }
+
+    @Test
+    void a_lost_dispute_that_only_the_read_shows_is_booked_and_fails_the_refund() {
+        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(500, "EUR"), null));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed dispute_lost");
+        assertThat(books.balance().refundableMinor()).isEqualTo(9_500);
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void operators_overrule_only_what_they_were_shown() {
+        answer = shown(9_000, "a seller has the money", Refunds.EXPLAINED);
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review captured_less");
+        sendAgain(job);
+        assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
+        assertThat(provider.refunds).isEmpty();
+        sendAgain(job);
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void without_an_answer_nothing_is_sent_and_the_providers_wait_is_kept() {
+        answer = new PaymentRead.NoAnswer(new NotSent("busy", Duration.ofMinutes(5)));
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        var row = store.rows.job(job);
+        assertThat(row.getNextAction() + ", " + row.getPendingReason()).isEqualTo("send, not sent: busy");
+        assertThat(row.getNextRunAt()).isAfterOrEqualTo(row.getUpdatedAt().plusSeconds(300));
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_missing_permission_pauses_the_provider_and_is_named() {
+        answer = new PaymentRead.NoAnswer(new NotSent(StopReason.CREDENTIALS_REFUSED, "needs Disputes", null));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
+        assertThat(new ProviderControls(store.transactions)
+                        .of(StoreFixture.LEDGER)
+                        .pauseReason())
+                .isEqualTo("needs Disputes");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    private static PaymentRead shown(long captured, String unsupported, Refunds refunds) {
+        return new PaymentRead.Shown(new Money(captured, "EUR"), unsupported, false, refunds);
+    }
+
+    private void sendAgain(long job) {
+        books.resolve(store.rows.job(job), Resolution.SEND_AGAIN, null);
+    }
+
+    /** Returns the state after one claim, with the reason of a review or a failure. */
+    private String turn(long job) {
+        books.turn(job);
+        var row = store.rows.job(job);
+        String reason = row.getReviewReason() == null ? row.getFailureCode() : row.getReviewReason();
+        return row.getState() + (reason == null ? "" : " " + reason);
+    }
+}

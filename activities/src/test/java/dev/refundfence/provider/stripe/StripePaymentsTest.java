@@ -1,0 +1,203 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRead.NoAnswer;
+import dev.refundfence.refund.PaymentRead.Refunds;
+import dev.refundfence.refund.PaymentRead.Shown;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.StopReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reading a payment of which 90.00 EUR were captured. */
+class StripePaymentsTest {
+
+    private final List<String> asked = new ArrayList<>();
+
+    @Test
+    void a_payment_whose_refunds_are_in_our_books_takes_one_request() {
+        assertThat(read(500, intent(9000, 500, false)).read())
+                .isEqualTo(new Shown(new Money(9000, "EUR"), null, false, Refunds.EXPLAINED));
+        assertThat(asked).containsExactly("/v1/payment_intents/pi_1?expand%5B%5D=latest_charge");
+    }
+
+    @Test
+    void of_a_payment_in_another_currency_only_the_amount_is_read() {
+        assertThat(shown(read(0, intent(9000, 500, true).replace("eur", "isk"))).captured())
+                .isEqualTo(new Money(90, "ISK"));
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void a_payment_without_a_charge_has_captured_nothing() {
+        String unpaid = "{\"id\":\"pi_1\",\"amount_received\":0,\"currency\":\"eur\",\"latest_charge\":null}";
+
+        assertThat(shown(read(0, unpaid)).captured()).isEqualTo(new Money(0, "EUR"));
+    }
+
+    @Test
+    void a_destination_charge_is_not_supported() {
+        String ofSeller = intent(9000, 0, false)
+                .replace("\"transfer_data\":null", "\"transfer_data\":{\"destination\":\"acct_2\"}");
+
+        assertThat(shown(read(0, ofSeller)).unsupported()).contains("Connect destination charge");
+    }
+
+    /** The listed amounts are newest first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9000  | 700   | 200 500     | EXPLAINED   | 200 500
+            9000  | 700   | 100 200 500 | EXPLAINED   | 100 200 500
+            9000  | 700   | 200         | UNEXPLAINED | 200
+            25000 | 16000 | 16000       | EXPLAINED   | ''
+            10000 | 2000  | 1000 1000   | EXPLAINED   | 1000
+            10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
+            """)
+    void another_total_is_listed_without_the_released_rest_of_a_partial_capture(
+            long authorised, long refunded, String listed, Refunds verdict, String reported) {
+        String[] refunds =
+                Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
+
+        PaymentResult result = read(0, intent(authorised, refunded, false), page(false, refunds));
+
+        assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(String.join(
+                        " ",
+                        result.refunds().stream()
+                                .map(event -> "" + event.refund().amount().minor())
+                                .toList()))
+                .isEqualTo(reported);
+    }
+
+    @Test
+    void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
+        PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
+
+        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(result.refunds()).map(ProviderEvent::id).containsExactly("re_1", "re_2");
+        assertThat(asked.getLast()).isEqualTo("/v1/refunds?payment_intent=pi_1&limit=100&starting_after=re_1");
+    }
+
+    @Test
+    void a_listed_refund_with_the_key_that_is_about_to_be_sent_is_noticed() {
+        assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeOrders.refund("succeeded"))))
+                        .refunds())
+                .isEqualTo(Refunds.INCLUDE_THIS_ONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "needs_response, true, [OPEN]",
+        "lost, false, [LOST]",
+        "won, false, []",
+        "warning_needs_response, false, []"
+    })
+    void the_disputes_of_a_disputed_charge_are_listed(String status, boolean open, String reported) {
+        String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"" + status + "\"}";
+
+        PaymentResult result = read(0, intent(9000, 0, true), page(false, dispute));
+
+        assertThat(shown(result).disputeOpen()).isEqualTo(open);
+        assertThat(result.disputes().stream().map(each -> each.status()).toList())
+                .hasToString(reported);
+        assertThat(asked.getLast()).isEqualTo("/v1/disputes?payment_intent=pi_1&limit=100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
+    void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
+        assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
+                .isEqualTo(new NotSent("the payment could not be read: unreadable_answer"));
+    }
+
+    @Test
+    void a_disputed_charge_without_a_listed_dispute_is_no_answer() {
+        assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
+                .isEqualTo(StopReason.UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "401, invalid_request_error, '', CREDENTIALS_REFUSED, credentials_refused",
+        "403, invalid_request_error, '', CREDENTIALS_REFUSED, read access to PaymentIntents and Charges",
+        "403, of_a_proxy, '', UNREACHABLE, http_403",
+        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
+        "500, api_error, '', UNREACHABLE, http_500"
+    })
+    void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
+        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, null, error(type, code, "")))));
+
+        assertThat(notSent.reason()).isEqualTo(reason);
+        assertThat(notSent.why()).contains(why);
+    }
+
+    @Test
+    void a_later_request_names_its_own_permission() {
+        List<HttpResult> replies = List.of(
+                new Replied(200, null, intent(9000, 0, true)),
+                new Replied(403, null, error("invalid_request_error", "", "")));
+
+        assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
+    }
+
+    @Test
+    void silence_and_a_rate_limit_are_not_sent() {
+        Duration wait = Duration.ofSeconds(7);
+
+        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
+                .isEqualTo(new NotSent("the payment could not be read: timeout"));
+        assertThat(notSent(readFrom(0, List.of(new Replied(429, wait, "")))).retryAfter())
+                .isEqualTo(wait);
+    }
+
+    private PaymentResult read(long known, String... bodies) {
+        return readFrom(
+                known,
+                Stream.of(bodies)
+                        .<HttpResult>map(body -> new Replied(200, null, body))
+                        .toList());
+    }
+
+    private PaymentResult readFrom(long known, List<HttpResult> replies) {
+        asked.clear();
+        return StripePayments.read(order(null), known, 2, path -> {
+            asked.add(path);
+            return replies.get(asked.size() - 1);
+        });
+    }
+
+    private static Shown shown(PaymentResult result) {
+        return (Shown) result.read();
+    }
+
+    private static NotSent notSent(PaymentResult result) {
+        return ((NoAnswer) result.read()).notSent();
+    }
+
+    private static String intent(long authorised, long refunded, boolean disputed) {
+        return """
+            {"id":"pi_1","object":"payment_intent","amount_received":9000,"currency":"eur","transfer_data":null,\
+            "latest_charge":{"id":"ch_1","amount":%d,"amount_captured":9000,"amount_refunded":%d,"disputed":%b}}\
+            """.formatted(authorised, refunded, disputed);
+    }
+
+    private static String byHand(String amount) {
+        return """
+            {"id":"re_%1$s","object":"refund","amount":%1$s,"currency":"eur","payment_intent":"pi_1","status":"succeeded"}\
+            """.formatted(amount);
+    }
+}

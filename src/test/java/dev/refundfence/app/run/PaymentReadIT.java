@@ -1,0 +1,152 @@
+package dev.refundfence.app.run;
+
+import dev.refundfence.workflow.contract.Cancellation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.services.Stack;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a caller registers is not what Stripe knows of the payment. The stand-in would pay each of these refunds. */
+@Tag("service")
+@Tag("shared-stack")
+class PaymentReadIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final String SCOPE = "reads";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+
+    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+
+    @AfterEach
+    void our_books_never_contradict_themselves() {
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"USD", "ISK"})
+    void euros_that_are_registered_as_another_currency_are_not_sent(String currency) {
+        String name = "as" + currency;
+        STRIPE.capture("pi_" + name, 9_000_000, "eur");
+        register(name, "pi_" + name, 90_000, currency);
+
+        refund(name, name, 9_000, currency);
+
+        assertThat(end(name, "failed")).isEqualTo("failed payment_currency_differs, moved []");
+    }
+
+    @Test
+    void more_than_was_captured_goes_to_review() {
+        STRIPE.capture("pi_boasted", 9_000, "eur");
+
+        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review captured_less, moved []");
+        assertThat(caller.get("/v1/refunds/boasted").text("pending_reason")).contains("90.00 EUR", "100.00 EUR");
+    }
+
+    @Test
+    void a_payment_that_stripe_does_not_know_goes_to_review() {
+        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review refused_for_now, moved []");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ch_1", "py_1"})
+    void a_payment_cannot_be_registered_by_its_charge(String charge) {
+        assertThat(register(charge, charge, 10_000, "EUR").brief()).isEqualTo("400 body_invalid");
+    }
+
+    @Test
+    void a_destination_charge_goes_to_review_and_the_sellers_events_are_not_listed() {
+        STRIPE.captureForSeller("pi_market", 10_000, "eur");
+        STRIPE.capture("pi_ofseller", 3_000, "eur");
+        STRIPE.refundByHand("pi_ofseller", 3_000);
+        long orphans = SHOP.observationsOfNoRefund();
+
+        for (String field : List.of("\"account\":\"acct_seller\"", "\"livemode\":true")) {
+            String event = STRIPE.event("evt_ofseller", "refund.created", "pi_ofseller");
+            assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), "{" + field + "," + event.substring(1)))
+                    .isEqualTo(204);
+        }
+
+        assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
+        assertThat(refunded("market", "manual_review")).isEqualTo("manual_review payment_unsupported, moved []");
+        assertThat(caller.get("/v1/refunds/market").text("pending_reason")).contains("Connect destination charge");
+    }
+
+    @Test
+    void a_refund_from_before_the_registration_is_found() {
+        STRIPE.capture("pi_earlier", 10_000, "eur");
+        STRIPE.refundByHand("pi_earlier", 3_000);
+
+        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review refunded_outside, moved [3000]");
+        assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");
+    }
+
+    @Test
+    void a_dispute_without_an_event_holds_the_refund() {
+        STRIPE.capture("pi_quarrel", 10_000, "eur");
+        STRIPE.dispute("pi_quarrel", "needs_response");
+        register("quarrel", "pi_quarrel", 10_000, "EUR");
+
+        refund("quarrel", "quarrel", 3_000, "EUR");
+
+        SHOP.await(
+                "the hold",
+                "quarrel",
+                () -> caller.get("/v1/refunds/quarrel").body().toString().contains("held: the payment is disputed"));
+        assertThat(STRIPE.moved("pi_quarrel")).isEmpty();
+        // Later tests wait until the stack has no open refund.
+        assertThat(SHOP.refunds().cancel(SCOPE, "quarrel")).isInstanceOf(Cancellation.Cancelled.class);
+    }
+
+    @Test
+    void forty_refunds_of_one_payment_at_once_do_not_stop_each_other() {
+        STRIPE.capture("pi_forty", 10_000, "eur");
+        register("forty", "pi_forty", 10_000, "EUR");
+        List<String> keys = IntStream.range(0, 40).mapToObj(i -> "forty-" + i).toList();
+        // Pending refunds are in Stripe's total and not in ours, so each read lists the others.
+        STRIPE.setInitialStatus("pi_forty", "pending");
+
+        keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
+        SHOP.awaitZero("unsent refunds", () -> 40 - STRIPE.moved("pi_forty").size());
+        STRIPE.setStatus("pi_forty", "succeeded");
+        keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
+
+        assertThat(STRIPE.moved("pi_forty")).hasSize(40).containsOnly(250L);
+        assertThat(caller.get("/v1/payments/forty").body().path("outside")).isEmpty();
+    }
+
+    private OrdersCaller.Response register(String payment, String atStripe, long minor, String currency) {
+        return caller.put("/v1/payments/" + payment, """
+                {"provider":"stripe","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
+                """.formatted(atStripe, minor, currency));
+    }
+
+    private void refund(String key, String payment, long minor, String currency) {
+        assertThat(caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, minor, currency))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    /** Registers 100.00 EUR, asks for 30.00 and waits for that state. */
+    private String refunded(String name, String state) {
+        register(name, "pi_" + name, 10_000, "EUR");
+        refund(name, name, 3_000, "EUR");
+        return end(name, state);
+    }
+
+    private static String end(String name, String state) {
+        SHOP.awaitState(name, state);
+        return SHOP.stateAndReason(name) + ", moved " + STRIPE.moved("pi_" + name);
+    }
+}
