@@ -34,7 +34,7 @@ class OutsideRefundsIT {
         tell("refund.created", "dashboard");
         assertThat(payment("dashboard").path("refundable_minor").asLong()).isEqualTo(7_000);
 
-        SHOP.await("the booking's event", "all", () -> events("dashboard").contains("outside.booked"));
+        SHOP.awaitZero("missing events", () -> events("dashboard").contains("outside.booked") ? 0 : 1);
         assertThat(refund("all", "dashboard", 10_000).brief()).isEqualTo("422 exceeds_refundable");
         assertThat(refund("same", "dashboard", 3_000).status()).isEqualTo(201);
         SHOP.awaitState("same", "manual_review");
