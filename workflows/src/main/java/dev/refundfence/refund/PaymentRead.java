@@ -29,7 +29,7 @@ public sealed interface PaymentRead {
     enum Refunds {
         /** Our books or the provider's list account for all of it. */
         EXPLAINED,
-        /** The list accounts for less, or is too long to read. */
+        /** The list accounts for less, is too long to read, or has an entry of unclear kind that may have paid this debt. */
         UNEXPLAINED,
         /** The list has a refund with the key that is about to be sent. */
         INCLUDE_THIS_ONE

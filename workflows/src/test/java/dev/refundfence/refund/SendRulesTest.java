@@ -84,6 +84,7 @@ class SendRulesTest {
             100 | seller                     | PAYMENT_UNSUPPORTED |
             100 | unexplained                |                     | REFUNDS_UNEXPLAINED
             100 | unexplained                | REFUNDS_UNEXPLAINED |
+            100 | lists it, disputed         |                     | UNREAD_EVIDENCE
             99  | lists it, open at provider |                     | UNREAD_EVIDENCE
             """)
     void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {

@@ -102,6 +102,7 @@ final class StripePayments {
         String path = StripeGateway.listOf(StripeGateway.REFUNDS, order);
         List<StripeEntry> listed = new ArrayList<>();
         boolean complete = false;
+        boolean mayBeThisDebt = false;
         for (int pages = 0; pages < maxPages && !complete; pages++) {
             StripeBody page = fetch(
                     listed.isEmpty()
@@ -115,7 +116,10 @@ final class StripePayments {
                 listed.add(entry);
                 // Before API version 2025-03-31, a partial capture records the released rest as the first refund.
                 boolean isOldest = complete && i == items.size() - 1;
-                if (!(isOldest && entry.wireAmount() == released && entry.providerKey() == null)) {
+                if (isOldest && entry.wireAmount() == released && entry.providerKey() == null) {
+                    // Nothing tells it from a real refund of that amount.
+                    mayBeThisDebt = order.amount().equals(StripeAmounts.fromWire(released, order.amount().currency()));
+                } else {
                     refunds.add(Objects.requireNonNull(StripeReplies.report(entry.id(), items.get(i))));
                 }
             }
@@ -125,7 +129,7 @@ final class StripePayments {
         }
         // The list is newer than the total, so it may hold more. Stripe does not say when a failed refund leaves the
         // total.
-        return complete && listed.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
+        return complete && !mayBeThisDebt && listed.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
                 ? Refunds.EXPLAINED
                 : Refunds.UNEXPLAINED;
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.refund.PaymentRead;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +73,11 @@ class StripeMockTest {
 
         assertThat(reply.outcome()).isInstanceOf(Succeeded.class);
         assertThat(reply.reply().amount()).isEqualTo(order.amount());
+    }
+
+    @Test
+    void a_payment_is_read() {
+        assertThat(gateway.readPayment(order("pi_1", new Money(1500, "USD"), null), 0).read()).isInstanceOf(PaymentRead.Shown.class);
     }
 
     @Test

@@ -84,6 +84,16 @@ class StripePaymentsTest {
     }
 
     @Test
+    void a_released_rest_of_this_refunds_amount_may_be_a_real_refund_and_explains_nothing() {
+        long amount = StripeOrders.order(null).amount().minor();
+
+        PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
+
+        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(result.refunds()).isEmpty();
+    }
+
+    @Test
     void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
         PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
 
