@@ -42,6 +42,7 @@ final class Asking {
                 "Its key was already used for a different refund. A new refund needs a new key.";
             case "balance_undecided" ->
                 "This is more than is left of the payment for now: another refund awaits its approval or is being looked up.";
+            case "daily_limit_exceeded" -> "This is more than the shop may refund in a whole day.";
             default -> ErrorPages.sentence(String.valueOf(result.detail()));
         };
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.store.intake;
 
+import java.util.function.LongSupplier;
 import static dev.refundfence.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.refund.AcceptAnswer;
@@ -29,6 +30,15 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
 
     /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
     public AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
+        return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
+    }
+
+    /** Null unless the refund alone is more than a whole day allows. Counts nothing. */
+    AcceptAnswer.@Nullable Refused check(RefundRequest request) {
+        return refusal(request, () -> request.amount().minor());
+    }
+
+    private AcceptAnswer.@Nullable Refused refusal(RefundRequest request, LongSupplier totalWithIt) {
         String scope = request.key().scope().value();
         Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
         if (limits.isEmpty()) {
@@ -36,7 +46,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && add(sql, scope, amount, now) <= limit.minor()
+        return amount.minor() <= limit.minor() && totalWithIt.getAsLong() <= limit.minor()
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,

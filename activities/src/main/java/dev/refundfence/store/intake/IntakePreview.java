@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IntakePreview {
     private final Function<String, @Nullable ProviderContract> contracts;
+    private final DailyLimits limits;
     private final Map<RefundKey, AcceptAnswer> stored = new HashMap<>();
     // By scope and payment.
     private final Map<List<String>, PaymentsRecord> payments = new HashMap<>();
@@ -43,9 +44,10 @@ public final class IntakePreview {
     /** Reads what the answers to these requests need, in a few statements for each scope. */
     IntakePreview(
             Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts,
+            Function<String, @Nullable ProviderContract> contracts, DailyLimits limits,
             List<RefundRequest> requests) {
         this.contracts = contracts;
+        this.limits = limits;
         requests.stream()
                 .collect(Collectors.groupingBy(request -> request.key().scope().value()))
                 .forEach((scope, own) -> transactions.read(sql -> read(sql, scope, own)));
@@ -103,7 +105,7 @@ public final class IntakePreview {
                                 valid.payment(),
                                 undecidedMinor,
                                 request.amount().minor()))
-                        : null;
+                        : limits.check(request);
             }
         };
     }

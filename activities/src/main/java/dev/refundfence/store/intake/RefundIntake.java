@@ -131,7 +131,7 @@ public final class RefundIntake {
 
     /** Starts a dry run of these requests. */
     public IntakePreview preview(List<RefundRequest> requests) {
-        return new IntakePreview(transactions, contracts, requests);
+        return new IntakePreview(transactions, contracts, limits, requests);
     }
 
     private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
@@ -237,7 +237,7 @@ public final class RefundIntake {
             throw new ApprovalNeededException();
         }
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
-        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : null;
+        Refused overLimit = operator == null ? limits.count(sql, request, row.getCreatedAt()) : limits.check(request);
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))

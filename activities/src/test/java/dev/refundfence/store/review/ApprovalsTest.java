@@ -290,6 +290,7 @@ class ApprovalsTest {
                 StoreFixture.request(first, 4_001),
                 StoreFixture.request(first, 4_000),
                 StoreFixture.request(second, 9_001),
+                StoreFixture.request(store.payment(20_000, "EUR"), 12_001),
                 StoreFixture.request(disputed, 1),
                 StoreFixture.request("unknown", 1));
         IntakePreview preview = limited.preview(requests);
@@ -304,6 +305,7 @@ class ApprovalsTest {
                         "balance_undecided",
                         "Accepted",
                         "exceeds_refundable",
+                        "daily_limit_exceeded",
                         "payment_disputed",
                         "payment_unknown");
         assertThat(requests.stream().map(request -> brief(limited.accept(request, "ann"))))
