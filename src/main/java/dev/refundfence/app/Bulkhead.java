@@ -3,7 +3,6 @@ package dev.refundfence.app;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.database.Databases;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;

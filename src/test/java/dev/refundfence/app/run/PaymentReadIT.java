@@ -1,12 +1,12 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.workflow.contract.Cancellation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.Cancellation;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;

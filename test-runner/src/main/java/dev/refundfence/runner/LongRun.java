@@ -15,7 +15,7 @@ enum LongRun {
     LEDGER(4, 25, "-Dload.keys=400", "-Dload.kills=2"),
     /** Also repeats the ordinary tests that use a database. */
     MARIADB(LongRun.EVERY_DAY, 9, "-Dscripts.count=20"),
-    MODEL(5, 22, "-Dscripts.count=200", "-Dstories.count=400"),
+    MODEL(5, 30, "-Dscripts.count=200", "-Dstories.count=400", "-Dsimulator.count=400", "-Dsimulator.from=100"),
     INSTANCES(6, 15, "-Drate-limit.backlog=100"),
     SOAK(7, 35, "-Dsoak.seconds=60");
 

@@ -97,7 +97,8 @@ public final class SendRules {
             when !shown.captured().currency().equals(read.registered().currency()) ->
                 new Refused(StopReason.PAYMENT_CURRENCY_DIFFERS, difference(shown, read));
             // Before any rule that would end the refund or call it unsent.
-            case Shown shown when shown.refunds() == Refunds.INCLUDE_THIS_ONE ->
+            case Shown shown
+            when shown.refunds() == Refunds.INCLUDE_THIS_ONE ->
                 new Refused(StopReason.UNREAD_EVIDENCE, "the provider already lists a refund with this key");
             case Shown shown -> refusal == null ? refusal(shown, refund, read) : refusal;
             case NoAnswer(NotSent notSent) -> refusal == null ? new Refused(notSent.reason(), notSent.why()) : refusal;
@@ -121,7 +122,8 @@ public final class SendRules {
         }
         return shown.refunds() == Refunds.UNEXPLAINED && !read.overruled().contains(StopReason.REFUNDS_UNEXPLAINED)
                 ? new Refused(
-                        StopReason.REFUNDS_UNEXPLAINED, "the provider has refunded more of this payment than we can account for")
+                        StopReason.REFUNDS_UNEXPLAINED,
+                        "the provider has refunded more of this payment than we can account for")
                 : null;
     }
 

@@ -118,7 +118,9 @@ final class StripePayments {
                 boolean isOldest = complete && i == items.size() - 1;
                 if (isOldest && entry.wireAmount() == released && entry.providerKey() == null) {
                     // Nothing tells it from a real refund of that amount.
-                    mayBeThisDebt = order.amount().equals(StripeAmounts.fromWire(released, order.amount().currency()));
+                    mayBeThisDebt = order.amount()
+                            .equals(StripeAmounts.fromWire(
+                                    released, order.amount().currency()));
                 } else {
                     refunds.add(Objects.requireNonNull(StripeReplies.report(entry.id(), items.get(i))));
                 }
@@ -129,7 +131,9 @@ final class StripePayments {
         }
         // The list is newer than the total, so it may hold more. Stripe does not say when a failed refund leaves the
         // total.
-        return complete && !mayBeThisDebt && listed.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
+        return complete
+                        && !mayBeThisDebt
+                        && listed.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
                 ? Refunds.EXPLAINED
                 : Refunds.UNEXPLAINED;
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.store.intake;
 
-import java.util.function.LongSupplier;
 import static dev.refundfence.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.refund.AcceptAnswer;
@@ -11,6 +10,7 @@ import dev.refundfence.schema.tables.records.DailyTotalsRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;

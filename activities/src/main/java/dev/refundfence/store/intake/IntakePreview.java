@@ -44,7 +44,8 @@ public final class IntakePreview {
     /** Reads what the answers to these requests need, in a few statements for each scope. */
     IntakePreview(
             Transactions transactions,
-            Function<String, @Nullable ProviderContract> contracts, DailyLimits limits,
+            Function<String, @Nullable ProviderContract> contracts,
+            DailyLimits limits,
             List<RefundRequest> requests) {
         this.contracts = contracts;
         this.limits = limits;

@@ -1,12 +1,12 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.refund.PaymentRead;
 import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome.Mismatch;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -77,7 +77,9 @@ class StripeMockTest {
 
     @Test
     void a_payment_is_read() {
-        assertThat(gateway.readPayment(order("pi_1", new Money(1500, "USD"), null), 0).read()).isInstanceOf(PaymentRead.Shown.class);
+        assertThat(gateway.readPayment(order("pi_1", new Money(1500, "USD"), null), 0)
+                        .read())
+                .isInstanceOf(PaymentRead.Shown.class);
     }
 
     @Test

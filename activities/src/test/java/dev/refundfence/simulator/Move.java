@@ -1,0 +1,129 @@
+package dev.refundfence.simulator;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * One thing that an actor does. As text it is {@code kind:how@which}, such as {@code ask:30@1}.
+ *
+ * @param how one of the kind's options; empty if it has none
+ * @param which picks the debt, refund or message, modulo how many there are, so that a move survives the removal of others
+ */
+record Move(Kind kind, String how, int which) {
+
+    private static final String EUROS = "30 30 30 30 25 25 70 100 100";
+    private static final String DECISIONS =
+            "nothing_moved book book_dashboard book_mistyped transfer transfer send_again look_again dismiss";
+
+    /** What can happen, how often, and in which ways. The first way is the plainest, and a repeated one is likelier. */
+    enum Kind {
+        // The shop, and another caller
+        ASK(100, 10, EUROS),
+        CANCEL(15, 2, ""),
+        MISSTATE_CURRENCY(3, 4, ""),
+        STRANGER_ASKS(4, 2, EUROS),
+        // The provider, the customer and the bank
+        NEXT_SEND(
+                65,
+                8,
+                "pending pending pending reply_lost reply_lost request_lost request_late declined no_funds fails pays_less pays_more"),
+        LOOK_UPS(15, 2, "silent silent answered"),
+        COMPLETE(40, 3, ""),
+        RETURN(60, 8, ""),
+        DASHBOARD(40, 5, EUROS),
+        DISPUTE(25, 5, EUROS),
+        END_DISPUTE(60, 5, "lost won"),
+        PARTIAL_CAPTURE(3, 4, ""),
+        WEBHOOKS(35, 3, "lost late late thin prompt"),
+        DELIVER(70, 5, "once twice forged"),
+        // The workers, and time
+        STALL(25, 4, "after_claim in_call before_write"),
+        WAKE(70, 2, "goes_on dies"),
+        WAIT(60, 5, "2h 10m 2d 2d 61d 61d"),
+        // The operators
+        PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
+        RESUME(70, 3, ""),
+        OPERATOR_ASKS(15, 5, EUROS),
+        APPROVE_REQUEST(75, 10, ""),
+        REJECT_REQUEST(25, 5, ""),
+        OPEN_PAGE(25, 6, ""),
+        DECIDE(70, 40, DECISIONS),
+        PROPOSE(40, 30, DECISIONS),
+        APPROVE(70, 4, ""),
+        ALONE(50, 25, "nothing_moved nothing_moved book_invented book_too_little dismiss"),
+        UPLOAD(30, 4, "true wrong_id says_paid says_paid says_returned wrong_amount invented");
+
+        /** What may happen in a story without a fault. */
+        static final Set<Kind> EVERYDAY = EnumSet.of(
+                ASK,
+                CANCEL,
+                WEBHOOKS,
+                DELIVER,
+                STALL,
+                WAKE,
+                WAIT,
+                PAUSE,
+                RESUME,
+                OPERATOR_ASKS,
+                APPROVE_REQUEST,
+                REJECT_REQUEST);
+
+        /** In how many of a hundred stories it may occur. */
+        final int share;
+
+        /** How often it is tried there, compared with the others. Most tries of a decision find nothing to decide. */
+        final int frequency;
+
+        private final String options;
+
+        Kind(int share, int frequency, String options) {
+            this.share = share;
+            this.frequency = frequency;
+            this.options = options;
+        }
+
+        List<String> options() {
+            return List.of(options.split(" "));
+        }
+
+        Move any(Random random) {
+            List<String> ways = options();
+            return new Move(this, ways.get(random.nextInt(ways.size())), Math.max(0, random.nextInt(9) - 6));
+        }
+    }
+
+    Move {
+        if (!kind.options().contains(how)) {
+            throw new IllegalArgumentException(kind + " takes one of " + kind.options() + ", not '" + how + "'");
+        }
+    }
+
+    static Move parse(String text) {
+        String[] target = text.split("@");
+        String[] words = target[0].split(":");
+        return new Move(
+                Kind.valueOf(words[0].toUpperCase(Locale.ROOT)),
+                words.length > 1 ? words[1] : "",
+                target.length > 1 ? Integer.parseInt(target[1]) : 0);
+    }
+
+    /** For a move whose option is an amount in euros. */
+    long cents() {
+        return Long.parseLong(how) * 100;
+    }
+
+    /** Null if there is none. */
+    <T> T pick(List<T> candidates) {
+        return candidates.isEmpty() ? null : candidates.get(which % candidates.size());
+    }
+
+    @Override
+    public String toString() {
+        return kind.name().toLowerCase(Locale.ROOT)
+                + (how.isEmpty() ? "" : ":" + how)
+                + (which == 0 ? "" : "@" + which);
+    }
+}

@@ -1,0 +1,334 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.simulator.Judge.Violation;
+import dev.refundfence.simulator.Provider.Reply;
+import dev.refundfence.simulator.Provider.Webhook;
+import dev.refundfence.simulator.Truth.Asker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Plays one story on one thread. After each move the workers do all that is due. A worker stalls by playing the next moves
+ * itself, in the middle of its step. After the last move the faults stop, and the judge looks at what is left.
+ */
+final class Play {
+
+    /** How a story ended. Its {@code story} has only the moves that did something; {@code violation} is null if it had none. */
+    record Result(Story story, Violation violation, List<String> lines) {
+
+        String symptom() {
+            return violation == null ? "no violation" : violation.symptom();
+        }
+
+        @Override
+        public String toString() {
+            return symptom() + (violation == null ? "" : " (" + violation.detail() + ")") + "\n  -Dsimulator.story="
+                    + story + lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
+        }
+    }
+
+    /** Lets a test put a broken product in the real one's place. */
+    interface Wiring {
+        Product wire(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives);
+    }
+
+    private static final class WorkerDies extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    // Short steps first, because a lost request is sent again only after look-ups that are minutes apart.
+    private static final List<Duration> STEPS = List.of(
+            Duration.ofMinutes(2),
+            Duration.ofMinutes(6),
+            Duration.ofMinutes(1),
+            Duration.ofHours(2),
+            Duration.ofHours(2));
+    private static final Duration A_DAY = Duration.ofHours(25);
+    private static final int MOST_ROUNDS = 20;
+
+    private final Stage stage;
+    private final Story story;
+    private final IntFunction<Move> moves;
+    private final List<Move> played = new ArrayList<>();
+    private final Truth truth = new Truth();
+    private final Judge judge = new Judge(truth, this::callersListen);
+    private final Provider provider;
+    private final Product product;
+    private final Desk desk;
+    private final Shop shop;
+    private final Operators operators;
+    private final Uploads uploads;
+
+    private String stallAt;
+    private boolean stalled;
+    private boolean dies;
+    private int calls;
+    private boolean hasTimers;
+
+    /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
+    Play(Stage stage, Wiring wiring, Story story, IntFunction<Move> moves) {
+        this.stage = stage;
+        this.story = story;
+        this.moves = moves;
+        provider = new Provider(truth, story, judge);
+        stage.api.serve(provider);
+        product = wiring.wire(stage, story, truth, this::replyArrives);
+        desk = new Desk(product);
+        uploads = new Uploads(truth, desk);
+        shop = new Shop(truth, product, judge);
+        operators = new Operators(truth, desk, shop, judge, this::pass);
+    }
+
+    Result play() {
+        try {
+            playWhile(() -> true);
+            if (judge.violation() == null) {
+                end();
+            }
+        } catch (RuntimeException e) {
+            Violation thrown = new Violation("an exception: " + e.getClass().getSimpleName(), e.getMessage());
+            throw new AssertionError(new Result(story.with(played), thrown, truth.lines).toString(), e);
+        }
+        return new Result(story.with(played), judge.violation(), judge.lines());
+    }
+
+    private void playWhile(BooleanSupplier goOn) {
+        while (judge.violation() == null && goOn.getAsBoolean()) {
+            Move move = moves.apply(played.size());
+            if (move == null) {
+                return;
+            }
+            // Added first, because the moves of a worker's stall are played inside this one.
+            played.add(move);
+            Instant before = truth.now;
+            if (!make(move)) {
+                played.removeLast();
+            } else if (goOn.getAsBoolean() && (!truth.now.equals(before) || !provider.prompt.isEmpty())) {
+                work();
+            }
+        }
+    }
+
+    /** Returns false if the move is not possible now, or the product refuses it. */
+    private boolean make(Move move) {
+        return switch (move.kind()) {
+            case ASK -> shop.ask(move);
+            case CANCEL -> shop.cancel(move);
+            case MISSTATE_CURRENCY -> provider.ignoresCurrency() && shop.misstateCurrency();
+            case STRANGER_ASKS -> story.provider().equals(Story.STRIPE) && shop.askAs(Asker.STRANGER, move);
+            case NEXT_SEND -> provider.spoilNextSend(move);
+            case LOOK_UPS -> provider.switchLookUps(move);
+            case COMPLETE -> provider.complete(move);
+            case RETURN -> provider.giveBack(move);
+            case DASHBOARD -> provider.refundInDashboard(move);
+            case DISPUTE -> provider.openDispute(move);
+            case END_DISPUTE -> provider.endDispute(move);
+            case PARTIAL_CAPTURE -> provider.captureAPart();
+            case WEBHOOKS -> provider.switchWebhooks(move);
+            case DELIVER -> deliverLate(move);
+            case STALL -> planStall(move);
+            case WAKE -> wake(move);
+            case WAIT -> !truth.requests.isEmpty() && waitFor(move.how());
+            case PAUSE -> operators.pause(move);
+            case RESUME -> operators.resume();
+            case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
+            case APPROVE_REQUEST -> operators.answerRequest(move, true);
+            case REJECT_REQUEST -> operators.answerRequest(move, false);
+            case OPEN_PAGE -> operators.openPage(move);
+            case DECIDE -> operators.decide(move, true);
+            case PROPOSE -> operators.decide(move, false);
+            case APPROVE -> operators.approve(move);
+            case ALONE -> operators.decideAlone(move);
+            case UPLOAD -> uploads.upload(move);
+        };
+    }
+
+    private void callersListen() {
+        shop.listen();
+    }
+
+    private boolean deliverLate(Move move) {
+        Webhook webhook = move.pick(provider.late);
+        if (webhook == null) {
+            return false;
+        }
+        String about = "about " + webhook.about().payout().id;
+        if (move.how().equals("forged")) {
+            String text = StripeApi.text(webhook);
+            product.webhook(StripeApi.signed(text, "whsec_guessed"), text);
+            return truth.say("A forged webhook " + about + " arrives.");
+        }
+        if (move.how().equals("once")) {
+            provider.late.remove(webhook);
+        }
+        truth.say("A late webhook " + about + " arrives" + (move.how().equals("once") ? "." : ", and will again."));
+        deliver(webhook);
+        return true;
+    }
+
+    private void deliver(Webhook webhook) {
+        String text = StripeApi.text(webhook);
+        product.webhook(StripeApi.signed(text, StripeApi.WEBHOOK_SECRET), text);
+        if (!webhook.thin()) {
+            provider.received(webhook.about());
+        }
+    }
+
+    private boolean planStall(Move move) {
+        if (stalled || stallAt != null) {
+            return false;
+        }
+        stallAt = move.how();
+        return truth.say("The next worker will stall: " + stallAt + ".");
+    }
+
+    private boolean wake(Move move) {
+        if (!stalled) {
+            return false;
+        }
+        stalled = false;
+        dies = move.how().equals("dies");
+        return true;
+    }
+
+    private void reached(String point) {
+        if (!point.equals(stallAt)) {
+            return;
+        }
+        stallAt = null;
+        stalled = true;
+        dies = false;
+        truth.say("  A worker stalls.");
+        work();
+        playWhile(() -> stalled);
+        stalled = false;
+        // After a violation nothing more is to be done.
+        if (dies || judge.violation() != null) {
+            truth.fault("The stalled worker dies.");
+            throw new WorkerDies();
+        }
+        product.tick();
+        truth.say("The stalled worker goes on.");
+    }
+
+    private boolean replyArrives() {
+        Reply reply = stage.api.takeReply();
+        calls++;
+        reached("in_call");
+        if (reply != null) {
+            reply.shown().forEach(provider::received);
+        }
+        return reply != null;
+    }
+
+    /** Delivers the prompt webhooks and does all that is due, until nothing is. */
+    private void work() {
+        operators.forgetList();
+        for (int round = 0; round < MOST_ROUNDS && judge.violation() == null; round++) {
+            while (!provider.prompt.isEmpty()) {
+                deliver(provider.prompt.removeFirst());
+            }
+            boolean worked = false;
+            try {
+                product.lookUpOutside();
+                List<Product.Due> timers = product.timers();
+                hasTimers = !timers.isEmpty();
+                for (Product.Due due : timers) {
+                    worked |= !due.at().isAfter(truth.now) && product.work(truth.request(due.key()), this::reached);
+                }
+            } catch (WorkerDies died) {
+                worked = true;
+            }
+            if (!worked && provider.prompt.isEmpty()) {
+                return;
+            }
+        }
+        judge.neverRests();
+    }
+
+    private boolean waitFor(String time) {
+        truth.hasFault |= stalled;
+        truth.say("Time passes: " + time + ".");
+        Instant end = truth.now.plus(Duration.parse(time.endsWith("d") ? "P" + time : "PT" + time));
+        for (Duration step : STEPS) {
+            if (hasTimers && truth.now.plus(step).isBefore(end)) {
+                pass(step);
+            }
+        }
+        provider.passTimeUntil(end.isAfter(truth.now) ? end : truth.now);
+        product.sweep();
+        return true;
+    }
+
+    private void pass(Duration time) {
+        provider.passTimeUntil(truth.now.plus(time));
+        work();
+    }
+
+    private void end() {
+        truth.say("The faults stop.");
+        stallAt = null;
+        shop.register();
+        provider.calmDown();
+        operators.resume();
+        rest();
+        if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
+            pass(A_DAY);
+            shop.listen();
+            shop.repeatRefused();
+            rest();
+        }
+        if (uploads.uploadTrueFile()) {
+            rest();
+        }
+        List<Desk.Case> cases = casesAtRest();
+        judge.atRest(product.books(), cases);
+        if (cases.isEmpty() || judge.violation() != null) {
+            return;
+        }
+        truth.say("Two operators who know the truth take the cases: " + cases + ".");
+        boolean changed = true;
+        for (int round = 0; round < 6 && changed && !cases.isEmpty(); round++) {
+            changed = operators.closeCases(cases);
+            rest();
+            cases = casesAtRest();
+        }
+        judge.afterClosing(product.books(), cases);
+    }
+
+    /** Lets time pass until no refund has a timer or waits for its approval. */
+    private void rest() {
+        work();
+        for (int round = 0; judge.violation() == null; round++) {
+            if (operators.answerAllRequests()) {
+                work();
+            }
+            if (!hasTimers && !provider.hasRequestInFlight()) {
+                return;
+            }
+            if (round == MOST_ROUNDS) {
+                judge.neverRests();
+            }
+            pass(round < STEPS.size() ? STEPS.get(round) : A_DAY.multipliedBy(round < 10 ? 1 : 20));
+        }
+    }
+
+    // Look-ups of outside refunds show no timer, so whole days pass until one of them has no call.
+    private List<Desk.Case> casesAtRest() {
+        for (int day = 0, before = -1; day < 3 && before != calls; day++) {
+            before = calls;
+            provider.passTimeUntil(truth.now.plus(A_DAY));
+            if (truth.hasFault) {
+                product.sweep();
+            }
+            rest();
+        }
+        shop.listen();
+        return desk.cases();
+    }
+}

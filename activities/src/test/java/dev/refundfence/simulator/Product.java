@@ -1,0 +1,292 @@
+package dev.refundfence.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.refundfence.activity.OutsideCalls;
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.activity.WithoutTemporal;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.stripe.StripeWebhooks;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Heard;
+import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OrphanMatcher;
+import dev.refundfence.store.inbox.OutsideLookUps;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.query.RefundQueries;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The product as callers, providers and Temporal reach it. This class and {@link Desk} are the only ones that know the store.
+ * They translate and wire as the application does, and judge nothing.
+ */
+class Product {
+
+    static final String PROVIDER = "provider";
+    static final String PAYMENT = "payment";
+    static final Scope SHOP = new Scope("shop");
+
+    // Krónur have limits of about the same worth as euros have.
+    static final DailyLimits LIMITS =
+            new DailyLimits(Map.of(SHOP.value(), Map.of("EUR", Truth.DAILY_LIMIT, "ISK", Truth.DAILY_LIMIT)));
+
+    private static final Scope STRANGER = new Scope("stranger");
+    private static final Duration LEASE = Duration.ofSeconds(60);
+    private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final StripeWebhooks WEBHOOKS = new StripeWebhooks(Stage.ACCOUNT, List.of(StripeApi.WEBHOOK_SECRET));
+
+    enum Acceptance {
+        ACCEPTED,
+        REFUSED,
+        OVER_DAILY_LIMIT
+    }
+
+    /** An event to a caller. {@code cents} is what it says has moved. */
+    record Event(String key, Heard heard, long cents) {}
+
+    /** What the shop's payment shows: the sum of all that has left it, and what is reserved. */
+    record Books(long gone, long reserved) {}
+
+    /** A refund that a worker will claim at that time or later. */
+    record Due(String key, Instant at) {}
+
+    final Truth truth;
+    final Transactions transactions;
+    final ProviderGateway gateway;
+    final RefundIntake intake;
+
+    private final Payments payments;
+    private final EvidenceInbox inbox;
+    private final Claims claims;
+    private final ProviderCall call;
+    private final FencedWrites writes;
+    private final OutsideCalls outside;
+
+    /** {@code replyArrives} is asked after each request to the provider. It may stall the worker, or throw. */
+    Product(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
+        this.truth = truth;
+        transactions = new Transactions(stage.emptyDatabase(() -> truth.now));
+        gateway = overNetwork(stage.gateway(story.contract()), stage.api, replyArrives);
+        Providers providers = new Providers(Map.of(PROVIDER, gateway));
+        intake = new RefundIntake(
+                transactions, any -> story.contract(), LIMITS, Map.of("EUR", Truth.THRESHOLD, "ISK", Truth.THRESHOLD));
+        payments = new Payments(transactions);
+        inbox = new EvidenceInbox(transactions);
+        claims = new Claims(transactions, new Claims.Holder("worker", LEASE), any -> Stage.ACCOUNT);
+        FencedCalls calls = new FencedCalls(transactions, any -> story.contract(), any -> Stage.ACCOUNT, BEGIN_WITHIN);
+        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
+        writes = new FencedWrites(transactions, "worker", any -> story.contract());
+        outside = new OutsideCalls(new OutsideLookUps(transactions, LEASE), providers, any -> true, key -> {});
+    }
+
+    // A proxy, so that a new kind of call crosses the same network.
+    private ProviderGateway overNetwork(ProviderGateway real, StripeApi api, BooleanSupplier replyArrives) {
+        return (ProviderGateway) Proxy.newProxyInstance(
+                Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
+                    Object result;
+                    try {
+                        result = method.invoke(real, arguments);
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                    if (result instanceof ProviderGateway.PaymentResult) {
+                        tick();
+                        api.readArrives();
+                    }
+                    if (result instanceof ProviderResult) {
+                        tick();
+                        return replyArrives.getAsBoolean()
+                                ? result
+                                : new ProviderResult(new ProviderOutcome.Unknown("read_timeout"), null);
+                    }
+                    return result;
+                });
+    }
+
+    /** Called before each change, so that the order of changes shows in their times. */
+    final void tick() {
+        truth.now = truth.now.plusMillis(1);
+    }
+
+    /** Returns whether that caller now has the payment. */
+    boolean register(Asker asker, String providerPaymentId) {
+        tick();
+        var answer = new Registrations(payments, any -> Stage.ACCOUNT, (any, id) -> gateway.requirePaymentId(id))
+                .register(new PaymentRequest(
+                        scope(asker),
+                        PAYMENT,
+                        new PaymentRequest.At(PROVIDER, null, providerPaymentId),
+                        money(asker, Truth.CAPTURED)));
+        return answer instanceof Payments.RegisterAnswer.Registered || answer instanceof Payments.RegisterAnswer.Same;
+    }
+
+    /** {@code operator} is null if the caller asks. */
+    Acceptance ask(Request request, String operator) {
+        tick();
+        var asked = new RefundRequest(
+                key(request), PAYMENT, money(request.asker, request.cents), RefundRequest.Extras.NONE);
+        return switch (intake.accept(asked, operator)) {
+            case AcceptAnswer.Refused refused ->
+                refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED ? Acceptance.OVER_DAILY_LIMIT : Acceptance.REFUSED;
+            case AcceptAnswer.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
+            default -> Acceptance.ACCEPTED;
+        };
+    }
+
+    boolean cancel(Request request) {
+        tick();
+        return new Cancellations(transactions).cancel(key(request)) instanceof CancelAnswer.Cancelled;
+    }
+
+    /** Delivers the events that have not been delivered, and returns those that end a refund. */
+    List<Event> events() {
+        Outbox outbox = new Outbox(transactions);
+        List<Event> events = new ArrayList<>();
+        for (var taken = outbox.take(100, LEASE); !taken.isEmpty(); taken = outbox.take(100, LEASE)) {
+            for (Outbox.OutgoingEvent event : taken) {
+                outbox.delivered(event.id());
+                Heard heard = switch (event.type()) {
+                    case "refund.succeeded" -> Heard.SUCCEEDED;
+                    case "refund.failed" -> Heard.FAILED;
+                    case "refund.returned" -> Heard.RETURNED;
+                    case "refund.cancelled" -> Heard.CANCELLED;
+                    case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
+                    default -> null;
+                };
+                if (heard != null) {
+                    JsonNode refund = json(event.refund());
+                    events.add(new Event(
+                            refund.path("operation_key").asText(),
+                            heard,
+                            refund.path("moved_minor").asLong()));
+                }
+            }
+        }
+        return events;
+    }
+
+    Books books() {
+        Payments.StoredPayment payment = payments.find(SHOP, PAYMENT).orElseThrow();
+        return new Books(payment.refundedMinor() + payment.outsideMinor(), payment.reservedMinor());
+    }
+
+    void webhook(Map<String, List<String>> headers, String body) {
+        tick();
+        var source = new EvidenceInbox.EvidenceSource(
+                PROVIDER, Stage.ACCOUNT, gateway.contract().terms().webhookIsProof());
+        switch (WEBHOOKS.read(headers, body.getBytes(UTF_8))) {
+            case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
+            case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
+            case WebhookMessage.Forged forged -> {}
+            case WebhookMessage.Ignored ignored -> {}
+        }
+    }
+
+    /** The refunds for which Temporal would have a timer, oldest first. */
+    List<Due> timers() {
+        RefundQueries queries = new RefundQueries(transactions);
+        return truth.requests.stream()
+                .map(request -> scope(request.asker))
+                .distinct()
+                .flatMap(scope -> queries
+                        .list(new RefundQueries.Page(scope, null, null, null, null, null, null, 100))
+                        .items()
+                        .reversed()
+                        .stream())
+                .filter(refund -> refund.nextRunAt() != null || RefundState.of(refund.state()) == RefundState.RUNNING)
+                .map(refund ->
+                        new Due(refund.operationKey(), refund.nextRunAt() == null ? truth.now : refund.nextRunAt()))
+                .toList();
+    }
+
+    /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
+    boolean work(Request request, Consumer<String> reached) {
+        tick();
+        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID(), any -> true);
+        if (claim.fence() == null) {
+            return false;
+        }
+        reached.accept("after_claim");
+        call(claim);
+        reached.accept("before_write");
+        writes.write(claim.fence());
+        return true;
+    }
+
+    void call(ClaimAnswer claim) {
+        WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
+    }
+
+    /** The background work that follows a hint at once. */
+    void lookUpOutside() {
+        outside.lookUpDue(PROVIDER);
+    }
+
+    /** The background work that is done from time to time. */
+    void sweep() {
+        tick();
+        new OrphanMatcher(transactions).matchNext(100);
+    }
+
+    static RefundKey key(Request request) {
+        return new RefundKey(scope(request.asker), new OperationKey(request.key));
+    }
+
+    private static Scope scope(Asker asker) {
+        return asker == Asker.STRANGER ? STRANGER : SHOP;
+    }
+
+    // The shop that misstates the currency writes 30 krónur for 30 euros.
+    private Money money(Asker asker, long cents) {
+        return truth.currencyMisstated && asker != Asker.STRANGER
+                ? new Money(cents / 100, "ISK")
+                : new Money(cents, "EUR");
+    }
+
+    private static JsonNode json(String text) {
+        try {
+            return JSON.readTree(text.getBytes(UTF_8));
+        } catch (IOException e) {
+            throw new IllegalStateException("an event is not JSON", e);
+        }
+    }
+}

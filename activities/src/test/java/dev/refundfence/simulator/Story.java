@@ -1,0 +1,47 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.provider.Archetype;
+import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderContract.Terms;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A kind of provider and a list of moves. As text: {@code stripe,next_send:reply_lost,ask:30}.
+ *
+ * @param provider {@link #STRIPE}, or an {@link Archetype} in lower case
+ */
+record Story(String provider, List<Move> moves) {
+
+    static final String STRIPE = "stripe";
+
+    static Story parse(String text) {
+        List<String> words = List.of(text.split(","));
+        return new Story(
+                words.getFirst(), words.stream().skip(1).map(Move::parse).toList());
+    }
+
+    /** Every provider here takes partial refunds. */
+    ProviderContract contract() {
+        if (provider.equals(STRIPE)) {
+            return StripeContract.USUAL;
+        }
+        ProviderContract contract =
+                Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();
+        Terms terms = contract.terms();
+        return contract.with(new Terms(terms.webhookIsProof(), true, terms.exponents()));
+    }
+
+    Story with(List<Move> others) {
+        return new Story(provider, others);
+    }
+
+    @Override
+    public String toString() {
+        return Stream.concat(Stream.of(provider), moves.stream().map(Move::toString))
+                .collect(Collectors.joining(","));
+    }
+}
