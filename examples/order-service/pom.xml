@@ -18,6 +18,8 @@
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
     <!-- The shop's own database; any will do. -->
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
+    <!-- Prints the warnings of Temporal's library. Optional, because a shop has its own logging. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope><optional>true</optional></dependency>
   </dependencies>
 
 </project>

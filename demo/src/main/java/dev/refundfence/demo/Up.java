@@ -82,7 +82,7 @@ final class Up implements Callable<Integer> {
 
     private static void sayLogins(Progress progress) {
         progress.say("an order service signs with the name and the secret below it in "
-                + StackClient.file(LocalStack.folder()));
+                + StackClient.file(LocalStack.folder()) + "; each start of the stack makes a new secret");
         StackOperators.running(LocalStack.folder())
                 .ifPresent(operators -> progress.say("log in at the desk with a name and the password below it in "
                         + StackOperators.file(LocalStack.folder()) + "\n./refunds review list finds this stack as '"

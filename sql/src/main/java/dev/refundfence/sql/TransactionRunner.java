@@ -170,7 +170,7 @@ public abstract class TransactionRunner {
         }
         // Only a statement's failure can be permanent: a server that refuses a connection may be starting.
         if (e instanceof DataAccessException && source instanceof SQLException refusal && isPermanent(refusal)) {
-            LOG.error("database_refused: the database refused a statement, and a retry will not help", e);
+            LOG.error("database_refused: the database refused a statement, and a retry will not help: {}", message, e);
             return new StatementRefusedException("refused, and nothing was committed: " + message, e);
         }
         return new DatabaseFailedException("nothing was committed: " + message, e);

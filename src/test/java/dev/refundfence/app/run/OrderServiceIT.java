@@ -5,8 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.shop.AskForAll;
 import com.example.shop.Refunds;
+import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.workflow.contract.RefundClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,6 +144,26 @@ class OrderServiceIT {
 
         assertThat(outcome("early")).isEqualTo("accepted, succeeded");
         assertThat(shop.movedAtLedger("sale-early")).containsExactly(600L);
+    }
+
+    @Test
+    void a_key_whose_refund_was_cancelled_meanwhile_is_not_noted_as_accepted() throws Exception {
+        shop.capture("sale-withdrawn", 1500, "TWD");
+        decide("withdrawn", "sale-withdrawn", 600);
+        SchemaAccess access = stack.applicationSchema();
+        try (var pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "ann", 1)) {
+            var request = new RefundRequest(
+                    new RefundKey(new Scope("shop"), new OperationKey("return-withdrawn")),
+                    "sale-withdrawn",
+                    new Money(600, "TWD"),
+                    RefundRequest.Extras.NONE);
+            new RefundIntake(new Transactions(pool), provider -> LedgerGateway.CONTRACT).accept(request, "ann");
+            new Cancellations(new Transactions(pool)).cancel(request.key());
+        }
+
+        askForAll();
+
+        assertThat(outcome("withdrawn")).isEqualTo("cancelled, cancelled");
     }
 
     @Test

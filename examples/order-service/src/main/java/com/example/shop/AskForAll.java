@@ -16,7 +16,8 @@ public final class AskForAll {
 
     /**
      * Takes the shop's database from {@code SHOP_DB_URL}, {@code _USER} and {@code _PASSWORD}, the Temporal server from {@code TEMPORAL_ADDRESS},
-     * and what it signs with from {@code REFUNDS_SECRET}.
+     * and what it signs with from {@code REFUNDS_SECRET}. Start it with {@code --enable-native-access=ALL-UNNAMED}, or the JDK
+     * warns about gRPC's native library.
      */
     public static void main(String[] arguments) throws SQLException {
         WorkflowServiceStubs temporal = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

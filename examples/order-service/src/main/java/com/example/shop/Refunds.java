@@ -45,7 +45,8 @@ public final class Refunds {
     private static String words(Acceptance answer) {
         return switch (answer) {
             case Acceptance.Accepted accepted -> "accepted";
-            case Acceptance.AlreadyAccepted before -> "accepted"; // asked for before, and the answer was not noted
+            // Asked for before: by us, without noting the answer, or by an operator, who may have withdrawn it since.
+            case Acceptance.AlreadyAccepted before -> before.state().equals("cancelled") ? "cancelled" : "accepted";
             case Acceptance.Refused refused -> refused.code().word(); // more than is left, payment disputed, ...
             case Acceptance.Conflict conflict -> "conflict"; // a mistake of ours: the key was used for another refund
         };
