@@ -48,9 +48,11 @@ final class PlantedViolations implements AutoCloseable {
     }
 
     private void assertFoundInLedger() {
-        assertThat(inLedger("INSERT INTO wallet_tx SELECT scope, CONCAT('forgotten:', tx_id, ':1'), op, account_id,"
-                        + " amount_minor, currency, request_hash, status, response, ref_tx, refunded_minor, settled_at,"
-                        + " created_at, pending_minor FROM wallet_tx WHERE tx_id = @refund"))
+        String copied = "scope, op, account_id, amount_minor, currency, request_hash, status, response, ref_tx,"
+                + " refunded_minor, pending_minor, settled_at, created_at";
+        assertThat(inLedger("INSERT INTO wallet_tx (tx_id, " + copied + ")"
+                        + " SELECT CONCAT('forgotten:', tx_id, ':1'), " + copied
+                        + " FROM wallet_tx WHERE tx_id = @refund"))
                 .contains("I1");
         assertThat(inLedger("UPDATE wallet_tx SET refunded_minor = 0 WHERE tx_id = @refund"))
                 .contains("I4");
