@@ -81,7 +81,8 @@ class AcceptanceTest {
     @Test
     void a_refusal_that_is_stored_ends_the_run_as_failed() {
         AcceptAnswer refusal = refused(RefusalCode.EXCEEDS_REFUNDABLE);
-        script.on("accept", refusal).on("recall", refusal);
+        // A slow step is repeated, and the store gives a stored refusal each time.
+        script.on("accept", refusal, refusal).on("recall", refusal);
 
         assertThat(fixture.request())
                 .isEqualTo(new Acceptance.Refused(RefusalCode.EXCEEDS_REFUNDABLE, "refused by the script"));
