@@ -126,7 +126,7 @@ services:
     profiles: [all]
     build: *refunds-build
     command: [serve]
-    # It finishes its calls in flight within 20 seconds; Docker would kill it after 10.
+    # It finishes its calls in flight within 27 seconds; Docker would kill it after 10.
     stop_grace_period: 30s
     environment:
       REFUNDS_DB_URL: *refunds-url

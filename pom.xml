@@ -95,6 +95,7 @@
       <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId><version>${swagger-models.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>

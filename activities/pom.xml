@@ -98,6 +98,23 @@
           </statelessTestsetReporter>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- The store's fixture, for the application's tests. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes>
+                <include>dev/refundfence/store/*.class</include>
+                <include>dev/refundfence/store/job/ForcedDecisions.class</include>
+              </includes>
+              <excludes><exclude>**/*Test.class</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

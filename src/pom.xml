@@ -87,6 +87,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- The store's fixture, for the tests of the desk. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- SQL queries in tests. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><scope>test</scope></dependency>
     <!-- The example of an order service, tested against the running application. -->

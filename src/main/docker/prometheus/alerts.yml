@@ -46,13 +46,12 @@ groups:
           summary: "Nothing is sent to {{ $labels.provider }}"
           runbook: docs/runbook.md#refundproviderpaused
 
-      # Informational reviews stay open, because there is nothing to resolve. They have their own alerts.
       - alert: RefundReviewsWaiting
-        expr: sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"})) > 0
+        expr: sum(max by (reason) (refund_review_open)) > 0
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} refunds wait for a person"
+          summary: "{{ $value }} reviews, cases and proposals wait for a person"
           runbook: docs/runbook.md#refundreviewswaiting
 
       - alert: RefundApprovalsWaiting
@@ -77,28 +76,41 @@ groups:
           runbook: docs/runbook.md#refundsucceededafterfailed
 
       - alert: RefundPaidTwice
-        # Without data from an hour ago it also fires for known ones, so that none is missed.
-        expr: max(refund_review_open{reason="paid_twice"}) > (max(refund_review_open{reason="paid_twice"} offset 1h) or vector(0))
+        expr: max(refund_review_open{reason="paid_twice"}) > 0
         labels: {severity: page}
         annotations:
-          summary: "A provider told of a second success of the same refund"
+          summary: "{{ $value }} refunds were paid more than once"
           runbook: docs/runbook.md#refundpaidtwice
 
-      - alert: RefundPaidBothWays
-        expr: max(refund_review_open{reason="paid_both_ways"}) > 0
-        labels: {severity: page}
-        annotations:
-          summary: "{{ $value }} refunds were paid another way, and their provider now reports a payout"
-          runbook: docs/runbook.md#refundpaidbothways
-
-      - alert: RefundEvidenceUnconfirmed
-        expr: >
-          max(refund_review_open{reason="late_evidence_unconfirmed"})
-          > max(refund_review_open{reason="late_evidence_unconfirmed"} offset 1h)
+      - alert: RefundNotPaid
+        expr: max(refund_review_open{reason="not_paid_after_all"}) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "A provider said that a closed refund ended otherwise, and never confirmed it"
+          summary: "{{ $value }} refunds were reported as paid, but the money that paid them no longer counts"
+          runbook: docs/runbook.md#refundnotpaid
+
+      - alert: RefundBookingDiffers
+        expr: max(refund_review_open{reason="booking_differs"}) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} refunds were paid otherwise than their callers were told"
+          runbook: docs/runbook.md#refundbookingdiffers
+
+      - alert: RefundEvidenceUnconfirmed
+        expr: max(refund_review_open{reason="hint_unproven"}) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} reports of money were neither confirmed nor refuted by a look-up"
           runbook: docs/runbook.md#refundevidenceunconfirmed
+
+      # Every transfer waits for its approval for a while.
+      - alert: RefundTransferUnapproved
+        expr: max(refund_review_open{reason="transfer_unapproved"}) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} transfers count, and no second operator has confirmed them"
+          runbook: docs/runbook.md#refundtransferunapproved
 
       - alert: RefundsReturned
         expr: sum(increase(refund_returned_total[1h])) > 0
@@ -108,18 +120,11 @@ groups:
           runbook: docs/runbook.md#refundsreturned
 
       - alert: RefundExcess
-        expr: sum(increase(refund_excess_total[1h])) > 0
+        expr: max(refund_review_open{reason="exceeds_captured"}) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "More was given back of a payment than was taken"
+          summary: "{{ $value }} payments have given back more than was captured"
           runbook: docs/runbook.md#refundexcess
-
-      - alert: RefundOutsideUnconfirmed
-        expr: sum(increase(refund_outside_unconfirmed_total[1h])) > 0
-        labels: {severity: ticket}
-        annotations:
-          summary: "A refund made elsewhere was reported, and its provider does not confirm it"
-          runbook: docs/runbook.md#refundoutsideunconfirmed
 
       # Only new ones: where others refund through the same account, there are always some.
       - alert: RefundOrphans

@@ -15,11 +15,13 @@ tests:
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="b",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="a",reason="succeeded_after_failed"}', values: '1x600'}
-      - {series: 'refund_review_open{instance="a",reason="late_evidence_unconfirmed"}', values: '1x400 2x200'}
+      - {series: 'refund_review_open{instance="a",reason="hint_unproven"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="not_paid_after_all"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="booking_differs"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="exceeds_captured"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="transfer_unapproved"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '0x400 1x200'}
       - {series: 'refund_returned_total{instance="a"}', values: '0x560 1x40'}
-      - {series: 'refund_excess_total{instance="a"}', values: '0x560 1x40'}
-      - {series: 'refund_outside_unconfirmed_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
@@ -28,10 +30,10 @@ tests:
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 19}]}
-      - {expr: 'sum(max by (reason) (refund_review_open{reason!~"paid_twice|late_evidence_unconfirmed"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 4}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 21}]}
+      - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
 
-  # A worker died, some money came back yesterday, and an old hint was never confirmed.
+  # A worker died, some money came back yesterday, a case was closed and a transfer was approved.
   - interval: 15s
     input_series:
       - {series: 'up{job="refunds",instance="a"}', values: '1x600'}
@@ -42,10 +44,9 @@ tests:
       - {series: 'refund_provider_paused{instance="a",provider="ledger"}', values: '0x600'}
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '0x600'}
       - {series: 'refund_review_open{instance="a",reason="succeeded_after_failed"}', values: '0x600'}
-      - {series: 'refund_review_open{instance="a",reason="late_evidence_unconfirmed"}', values: '1x600'}
-      - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '1x600'}
+      - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '1x100 0x500'}
+      - {series: 'refund_review_open{instance="a",reason="transfer_unapproved"}', values: '0x300 1x100 0x200'}
       - {series: 'refund_returned_total{instance="a"}', values: '3x600'}
-      - {series: 'refund_excess_total{instance="a"}', values: '0x600'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '1x600'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x600'}
       - {series: 'refund_events_dead{instance="a"}', values: '0x600'}

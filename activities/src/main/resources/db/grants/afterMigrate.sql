@@ -1,9 +1,10 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was paid, ordered or proposed never changes.
-GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, dispute_lost_at) ON `${schema}`.payments TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (reserved_minor, refunded_minor, outside_minor, excess_minor, disputed, reported_minor, irregular_outflows) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, swept_at, first_sent_at, sent_request,
-    provider_refund_id, pending_reason, review_reason, failure_code, not_before, hold, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
+    not_before, hold, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
@@ -12,13 +13,12 @@ GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (returned_at) ON `${schema}`.payment_refunds TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (state, amount_minor, currency, counted_minor, counted_at, updated_at) ON `${schema}`.outside_money TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.reported_refunds TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.outflows TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.provider_control_changes TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};

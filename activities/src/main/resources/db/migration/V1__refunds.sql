@@ -58,6 +58,12 @@ CREATE TABLE refund_jobs (
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,
     failure_code       VARCHAR(128) NULL,
+    -- What its caller heard was paid. The currency is null unless it differs from the ordered one.
+    moved_minor        BIGINT       NULL,
+    moved_currency     CHAR(3)      NULL,
+    -- Refused at acceptance; or accepted, and its caller has once heard that the provider did not pay it.
+    refused            BOOLEAN      NOT NULL DEFAULT FALSE,
+    ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
     closed_at          DATETIME(6)  NULL,
@@ -70,9 +76,8 @@ CREATE TABLE refund_jobs (
     CONSTRAINT ck_refund_jobs_state CHECK (state IN
         ('ready', 'running', 'succeeded', 'failed', 'manual_review', 'returned', 'cancelled')),
     CONSTRAINT ck_refund_jobs_next_action CHECK (next_action IN ('send', 'reconcile')),
-    -- A running refund has a claim. A closed one has a claim while late evidence against it is looked up.
     CONSTRAINT ck_refund_jobs_claim CHECK ((claim_id IS NULL) = (lease_until IS NULL)
-        AND (state IN ('succeeded', 'failed') OR (state = 'running') = (claim_id IS NOT NULL))),
+        AND (state = 'running') = (claim_id IS NOT NULL)),
     CONSTRAINT ck_refund_jobs_hold CHECK (hold IS NULL OR (state = 'ready' AND next_run_at IS NULL)),
     CONSTRAINT ck_refund_jobs_success_has_its_refund CHECK
         (state NOT IN ('succeeded', 'returned') OR provider_refund_id IS NOT NULL),
@@ -100,7 +105,7 @@ CREATE TABLE refund_attempts (
     job_id         BIGINT       NOT NULL,
     attempt        BIGINT       NOT NULL,
     claim_id       CHAR(36)     NOT NULL,
-    -- reconcile is the look-up of an open refund, verify that of a closed one.
+    -- reconcile is a look-up.
     kind           VARCHAR(16)  NOT NULL,
     worker         VARCHAR(128) NOT NULL,
     claimed_at     DATETIME(6)  NOT NULL,
@@ -116,11 +121,11 @@ CREATE TABLE refund_attempts (
     ended_as       VARCHAR(32)  NULL,
     CONSTRAINT pk_refund_attempts PRIMARY KEY (job_id, attempt),
     CONSTRAINT uk_refund_attempts_claim UNIQUE (claim_id),
-    CONSTRAINT ck_refund_attempts_kind CHECK (kind IN ('send', 'reconcile', 'verify')),
+    CONSTRAINT ck_refund_attempts_kind CHECK (kind IN ('send', 'reconcile')),
     CONSTRAINT ck_refund_attempts_end CHECK ((ended_at IS NULL) = (ended_as IS NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The refunds whose newest claim ended in a question for a person.
+-- The claims that have not ended.
 CREATE INDEX ix_refund_attempts_ended_as ON refund_attempts (ended_as, job_id, attempt);
 
 -- Who moved a refund, from which state to which, and why. Append-only.
@@ -151,15 +156,17 @@ CREATE TABLE payments (
     provider_payment_id VARCHAR(255) NOT NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
-    -- The sums of its open refunds, of its rows in payment_refunds, and of its rows in outside_money.
+    -- The orders of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
     reserved_minor      BIGINT       NOT NULL DEFAULT 0,
     refunded_minor      BIGINT       NOT NULL DEFAULT 0,
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed what was captured. Money that is gone already is booked even then.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- When we learnt of its newest lost dispute. A refund that was accepted before then is not sent.
-    dispute_lost_at     DATETIME(6)  NULL,
+    -- The part of outside_minor that nobody has confirmed yet.
+    reported_minor      BIGINT       NOT NULL DEFAULT 0,
+    -- How many of its outflows count and are not plain. While there are none, a send reads no outflow.
+    irregular_outflows  INT          NOT NULL DEFAULT 0,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
@@ -170,76 +177,99 @@ CREATE TABLE payments (
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The business row: a refund that really happened. It is written in the transaction that ends the refund.
-CREATE TABLE payment_refunds (
-    job_id             BIGINT       NOT NULL,
-    scope              VARCHAR(64)  NOT NULL,
-    payment_id         VARCHAR(128) NOT NULL,
-    amount_minor       BIGINT       NOT NULL,
-    currency           CHAR(3)      NOT NULL,
-    -- What it takes from the balance, in the payment's currency. Null unless the money moved in another currency.
-    counted_minor      BIGINT       NULL,
-    provider_refund_id VARCHAR(255) NOT NULL,
-    completed_at       DATETIME(6)  NOT NULL,
-    returned_at        DATETIME(6)  NULL,
-    CONSTRAINT pk_payment_refunds PRIMARY KEY (job_id),
-    CONSTRAINT ck_payment_refunds_amount CHECK (amount_minor > 0)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
-CREATE INDEX ix_payment_refunds_payment ON payment_refunds (scope, payment_id);
-CREATE INDEX ix_payment_refunds_completed ON payment_refunds (completed_at);
-
--- Money that left a payment other than by one of our refunds. It is written under the payment's lock.
--- reference is the id of the provider's refund, of the dispute or of the transfer.
--- counted_minor is what the row takes from the balance unless it is reversed or ours; counted_at is when that began.
-CREATE TABLE outside_money (
-    id             BIGINT       NOT NULL AUTO_INCREMENT,
-    scope          VARCHAR(64)  NOT NULL,
-    payment_id     VARCHAR(128) NOT NULL,
-    kind           VARCHAR(16)  NOT NULL,
-    reference      VARCHAR(255) NOT NULL,
-    state          VARCHAR(16)  NOT NULL,
-    amount_minor   BIGINT       NULL,
-    currency       CHAR(3)      NULL,
-    counted_minor  BIGINT       NOT NULL,
-    source         VARCHAR(16)  NOT NULL,
-    observation_id BIGINT       NULL,
-    counted_at     DATETIME(6)  NOT NULL,
-    created_at     DATETIME(6)  NOT NULL,
-    updated_at     DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_outside_money PRIMARY KEY (id),
-    CONSTRAINT uk_outside_money_once UNIQUE (scope, payment_id, kind, reference),
-    CONSTRAINT ck_outside_money_kind CHECK (kind IN ('refund', 'dispute', 'transfer')),
-    CONSTRAINT ck_outside_money_state CHECK (state IN ('reported', 'booked', 'unconfirmed', 'reversed', 'ours')),
-    CONSTRAINT ck_outside_money_counted CHECK (counted_minor > 0)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
-CREATE INDEX ix_outside_money_reference ON outside_money (reference);
-
--- A provider's refunds that matched none of ours when they were reported, and their look-ups.
--- A refund may name its payment by two ids, such as Stripe's payment intent and charge.
--- attempt is the fencing token: each look-up and each hint raises it.
-CREATE TABLE reported_refunds (
+-- One movement of money to a customer, whoever caused it (docs/outflows.md). This is a refund's business row: it is
+-- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
+CREATE TABLE outflows (
+    id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
-    provider_refund_id  VARCHAR(255) NOT NULL,
+    kind                VARCHAR(16)  NOT NULL,
+    -- The provider's id of the refund or dispute, or our own name.
+    reference           VARCHAR(330) NOT NULL,
+
+    -- Its payment; null until that is known and registered. Until then, the one or two ids that the provider gave it.
+    scope               VARCHAR(64)  NULL,
+    payment_id          VARCHAR(128) NULL,
     provider_payment_id VARCHAR(255) NULL,
     other_payment_id    VARCHAR(255) NULL,
+    -- The refund that it pays, and whether an operator has assigned it to that refund.
+    job_id              BIGINT       NULL,
+    assigned            BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- As reported; null if unknown.
     amount_minor        BIGINT       NULL,
     currency            CHAR(3)      NULL,
-    state               VARCHAR(16)  NOT NULL,
     source              VARCHAR(16)  NOT NULL,
-    observation_id      BIGINT       NULL,
-    failure_reported    BOOLEAN      NOT NULL DEFAULT FALSE,
+
+    -- What is known (OutflowStatus): the provider's last proof, whether operators have set the state, and an open hint.
+    state               VARCHAR(16)  NOT NULL,
+    proven              VARCHAR(16)  NULL,
+    overruled           BOOLEAN      NOT NULL DEFAULT FALSE,
+    hint                VARCHAR(16)  NULL,
+    hint_refutable      BOOLEAN      NOT NULL DEFAULT FALSE,
+    hinted_at           DATETIME(6)  NULL,
+    denials             INT          NOT NULL DEFAULT 0,
+    first_denied_at     DATETIME(6)  NULL,
+    overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
+
+    -- The fence of its look-ups: each claim and each change raises attempt. not_before is the provider's Retry-After.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_look_up_at     DATETIME(6)  NULL,
-    first_look_up_at    DATETIME(6)  NULL,
-    CONSTRAINT pk_reported_refunds PRIMARY KEY (provider, provider_account, provider_refund_id)
+    not_before          DATETIME(6)  NULL,
+
+    counted_at          DATETIME(6)  NULL,
+    confirmed_at        DATETIME(6)  NULL,
+    -- When its refund succeeded under this id. At most one outflow of a refund has this time.
+    booked_at           DATETIME(6)  NULL,
+    reversed_at         DATETIME(6)  NULL,
+    CONSTRAINT pk_outflows PRIMARY KEY (id),
+    CONSTRAINT uk_outflows_once UNIQUE (reference, provider, provider_account, kind),
+    CONSTRAINT ck_outflows_kind CHECK (kind IN ('refund', 'dispute', 'transfer', 'unexplained')),
+    CONSTRAINT ck_outflows_state CHECK (state IN ('reported', 'confirmed', 'reversed')),
+    CONSTRAINT ck_outflows_amount CHECK (amount_minor >= 0),
+    CONSTRAINT ck_outflows_refund_has_its_payment CHECK (job_id IS NULL OR payment_id IS NOT NULL)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_reported_refunds_due ON reported_refunds (provider, provider_account, next_look_up_at);
-CREATE INDEX ix_reported_refunds_payment ON reported_refunds (provider_payment_id);
-CREATE INDEX ix_reported_refunds_other_payment ON reported_refunds (other_payment_id);
+CREATE INDEX ix_outflows_payment ON outflows (scope, payment_id, job_id);
+CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
+CREATE INDEX ix_outflows_due ON outflows (next_look_up_at);
+-- What was reported before its payment was registered.
+CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id);
+CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
+
+-- What a person must decide about a payment's outflows. Each recount of the payment keeps exactly the rows that hold.
+-- A refund in review is not repeated here. digest covers the facts, so an accepted case opens anew when they change.
+CREATE TABLE cases (
+    id           BIGINT       NOT NULL AUTO_INCREMENT,
+    scope        VARCHAR(64)  NOT NULL,
+    payment_id   VARCHAR(128) NOT NULL,
+    job_id       BIGINT       NULL,
+    outflow_id   BIGINT       NULL,
+    reason       VARCHAR(32)  NOT NULL,
+    amount_minor BIGINT       NOT NULL,
+    digest       CHAR(64)     NOT NULL,
+    opened_at    DATETIME(6)  NOT NULL,
+    accepted     BOOLEAN      NOT NULL DEFAULT FALSE,
+    CONSTRAINT pk_cases PRIMARY KEY (id),
+    CONSTRAINT uk_cases_once UNIQUE (scope, payment_id, digest)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_cases_open ON cases (accepted);
+
+-- What two operators said about a refund and an outflow or a later refund that may have paid the same debt:
+-- that it has paid it, or that both are owed. Append-only.
+CREATE TABLE suspect_answers (
+    id           BIGINT       NOT NULL AUTO_INCREMENT,
+    scope        VARCHAR(64)  NOT NULL,
+    payment_id   VARCHAR(128) NOT NULL,
+    job_id       BIGINT       NOT NULL,
+    outflow_id   BIGINT       NULL,
+    later_job_id BIGINT       NULL,
+    paid         BOOLEAN      NOT NULL,
+    at           DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_suspect_answers PRIMARY KEY (id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_suspect_answers_payment ON suspect_answers (scope, payment_id);
 
 -- What providers reported of disputes: at most one row for each status, in any order. Append-only.
 -- The amount is null if the report had none; reported_at is by the provider's clock.
@@ -292,7 +322,7 @@ CREATE TABLE provider_observations (
     received_at         DATETIME(6)  NOT NULL,
     CONSTRAINT pk_provider_observations PRIMARY KEY (id),
     CONSTRAINT uk_provider_observations_dedup UNIQUE (provider, dedup_key),
-    CONSTRAINT ck_provider_observations_kind CHECK (kind IN ('send', 'lookup', 'event', 'resolution', 'settlement'))
+    CONSTRAINT ck_provider_observations_kind CHECK (kind IN ('send', 'lookup', 'event', 'settlement'))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_provider_observations_job ON provider_observations (job_id, id);
@@ -319,8 +349,6 @@ CREATE TABLE unread_evidence (
     since          DATETIME(6) NOT NULL,
     CONSTRAINT pk_unread_evidence PRIMARY KEY (job_id, observation_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
-CREATE INDEX ix_unread_evidence_since ON unread_evidence (since);
 
 
 -- Settlement files --------------------------------------------------------------------------------------------------
@@ -349,8 +377,6 @@ CREATE TABLE settlement_files (
     CONSTRAINT uk_settlement_files_content UNIQUE (provider, provider_account, sha256)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_settlement_files_brought ON settlement_files (brought_at);
-
 -- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
 -- provider_payment_ids has a blank between the ids.
 CREATE TABLE settlement_lines (
@@ -360,7 +386,7 @@ CREATE TABLE settlement_lines (
     provider_key         VARCHAR(255) NULL,
     provider_payment_ids VARCHAR(511) NOT NULL,
     entry                VARCHAR(255) NOT NULL,
-    status               VARCHAR(16)  NOT NULL,
+    status               VARCHAR(32)  NOT NULL,
     amount_minor         BIGINT       NOT NULL,
     currency             CHAR(3)      NOT NULL,
     may_be_converted     BOOLEAN      NOT NULL,
@@ -385,19 +411,27 @@ CREATE TABLE settlement_explanations (
     CONSTRAINT uk_settlement_explanations_once UNIQUE (provider, provider_account, provider_refund_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_settlement_explanations_at ON settlement_explanations (at);
-
 
 -- What operators did ------------------------------------------------------------------------------------------------
 -- The audit log reads these tables newest first, which is what their indexes on times are for.
 
--- What a person decided about a refund, who proposed it and who approved it.
+-- What a person decided about a refund or a payment, who proposed it and who approved it.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
-    job_id             BIGINT        NOT NULL,
-    -- The refund's attempt as its author saw it.
-    attempt            BIGINT        NOT NULL,
+    scope              VARCHAR(64)   NOT NULL,
+    payment_id         VARCHAR(128)  NOT NULL,
+    -- The refund and its attempt at the time; null for a decision about the payment.
+    job_id             BIGINT        NULL,
+    attempt            BIGINT        NULL,
+    -- request_hash recognises a repeated request. An approval needs the facts to have this version still.
+    request_hash       CHAR(64)      NOT NULL,
+    version            CHAR(32)      NOT NULL,
+    status             VARCHAR(16)   NOT NULL,
     resolution         VARCHAR(32)   NOT NULL,
+    -- What it does to the money, in the words that an approval repeats.
+    effect             VARCHAR(500)  NOT NULL,
+    outflow_id         BIGINT        NULL,
+    case_id            BIGINT        NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
     -- What is said to have moved. Amount and currency are null where they are as ordered.
@@ -410,17 +444,14 @@ CREATE TABLE review_resolutions (
     approved_at        DATETIME(6)   NULL,
     applied_at         DATETIME(6)   NULL,
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
+    CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'applied', 'rejected', 'outdated')),
     CONSTRAINT ck_review_resolutions_four_eyes CHECK (approved_by IS NULL OR approved_by <> proposed_by),
     CONSTRAINT ck_review_resolutions_moved CHECK (moved_minor IS NULL OR moved_minor > 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
--- The refunds that were paid another way.
-CREATE INDEX ix_review_resolutions_resolution ON review_resolutions (resolution, job_id);
-CREATE INDEX ix_review_resolutions_proposed ON review_resolutions (proposed_at);
-CREATE INDEX ix_review_resolutions_approved ON review_resolutions (approved_at);
-CREATE INDEX ix_review_resolutions_proposer ON review_resolutions (proposed_by, proposed_at);
-CREATE INDEX ix_review_resolutions_approver ON review_resolutions (approved_by, approved_at);
+CREATE INDEX ix_review_resolutions_payment ON review_resolutions (scope, payment_id, job_id);
+CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
 
 -- Who approved or rejected a refund before it was sent. digest covers what the operator saw. Append-only.
 CREATE TABLE refund_approvals (
@@ -436,8 +467,6 @@ CREATE TABLE refund_approvals (
     CONSTRAINT ck_refund_approvals_decision CHECK (decision IN ('approved', 'rejected'))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_refund_approvals_at ON refund_approvals (at);
-
 -- Orphans that a person has explained. Append-only.
 CREATE TABLE dismissed_orphans (
     observation_id BIGINT       NOT NULL,
@@ -446,8 +475,6 @@ CREATE TABLE dismissed_orphans (
     at             DATETIME(6)  NOT NULL,
     CONSTRAINT pk_dismissed_orphans PRIMARY KEY (observation_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
-CREATE INDEX ix_dismissed_orphans_at ON dismissed_orphans (at);
 
 -- Returned refunds that a person has dealt with. Append-only.
 CREATE TABLE handled_returns (
@@ -458,18 +485,20 @@ CREATE TABLE handled_returns (
     CONSTRAINT pk_handled_returns PRIMARY KEY (job_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_handled_returns_at ON handled_returns (at);
-
--- What operators did that no other table keeps. scope and operation_key are null unless it concerns one refund.
--- Append-only.
+-- The audit log: every command of an operator, written in the command's own transaction. An action about a refund has
+-- scope and operation_key, and one about a payment has scope and payment_id. Append-only.
 CREATE TABLE operator_actions (
     id            BIGINT        NOT NULL AUTO_INCREMENT,
     operator      VARCHAR(128)  NOT NULL,
     action        VARCHAR(32)   NOT NULL,
     scope         VARCHAR(64)   NULL,
     operation_key VARCHAR(128)  NULL,
+    payment_id    VARCHAR(128)  NULL,
+    amount_minor  BIGINT        NULL,
+    currency      CHAR(3)       NULL,
     detail        VARCHAR(500)  NULL,
     reason        VARCHAR(1000) NULL,
+    evidence      VARCHAR(1000) NULL,
     at            DATETIME(6)   NOT NULL,
     CONSTRAINT pk_operator_actions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -477,7 +506,7 @@ CREATE TABLE operator_actions (
 CREATE INDEX ix_operator_actions_at ON operator_actions (at);
 CREATE INDEX ix_operator_actions_operator ON operator_actions (operator, at);
 CREATE INDEX ix_operator_actions_action ON operator_actions (action, at);
-CREATE INDEX ix_operator_actions_refund ON operator_actions (scope, operation_key);
+CREATE INDEX ix_operator_actions_refund ON operator_actions (operation_key, at);
 
 -- Who is logged in at the desk. The id is a hash of the browser's cookie and the operator's configured password,
 -- so this table can neither be used to log in nor be forged.
@@ -504,18 +533,6 @@ CREATE TABLE provider_controls (
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Every change of these controls: who, when and why. Append-only.
-CREATE TABLE provider_control_changes (
-    id               BIGINT        NOT NULL AUTO_INCREMENT,
-    provider         VARCHAR(32)   NOT NULL,
-    sends_paused     BOOLEAN       NOT NULL,
-    calls_per_second DECIMAL(10,3) NULL,
-    changed_by       VARCHAR(128)  NOT NULL,
-    reason           VARCHAR(500)  NOT NULL,
-    at               DATETIME(6)   NOT NULL,
-    CONSTRAINT pk_provider_control_changes PRIMARY KEY (id)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
 -- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
 CREATE TABLE provider_rate_limits (
     provider   VARCHAR(32) NOT NULL,
@@ -531,7 +548,7 @@ CREATE TABLE provider_rate_limits (
 CREATE TABLE outbox_events (
     id             BIGINT       NOT NULL AUTO_INCREMENT,
     event_id       CHAR(36)     NOT NULL,
-    -- The refund; for an event about a row of outside_money, the negative of that row's id.
+    -- The refund; for an event about an outflow, the negative of that row's id.
     job_id         BIGINT       NOT NULL,
     type           VARCHAR(64)  NOT NULL,
     payload        JSON         NOT NULL,

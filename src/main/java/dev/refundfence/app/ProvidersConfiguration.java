@@ -30,8 +30,8 @@ class ProvidersConfiguration {
         Map<String, Endpoint> endpoints = new LinkedHashMap<>();
         properties.providers().forEach((name, provider) -> {
             if (provider.enabled() && !provider.webhookSecrets().isEmpty()) {
-                boolean isProof = providers.get(name).contract().terms().webhookIsProof();
-                EvidenceSource source = new EvidenceSource(name, provider.account(), isProof);
+                EvidenceSource source = new EvidenceSource(
+                        name, provider.account(), providers.get(name).contract());
                 endpoints.put(name, new Endpoint(source, adapter(provider).webhooks(provider)));
             }
         });

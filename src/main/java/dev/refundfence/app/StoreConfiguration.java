@@ -31,11 +31,15 @@ import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Staff;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -166,13 +170,26 @@ class StoreConfiguration {
     }
 
     @Bean
-    Resolutions resolutions(Transactions transactions, Providers providers) {
-        return new Resolutions(transactions, contracts(providers));
+    Staff staff(RefundsProperties properties) {
+        return new Staff(
+                properties.operators().stream()
+                        .collect(Collectors.toMap(
+                                operator -> operator.name(),
+                                operator -> Stream.of(Staff.Role.values())
+                                        .filter(role -> operator.roles()
+                                                .contains(role.name().toLowerCase(Locale.ROOT)))
+                                        .collect(Collectors.toSet()))),
+                properties.review().fourEyesAbove());
     }
 
     @Bean
-    Approvals approvals(Transactions transactions, DailyLimits limits) {
-        return new Approvals(transactions, limits);
+    Resolutions resolutions(Transactions transactions, Providers providers, Staff staff) {
+        return new Resolutions(transactions, contracts(providers), staff);
+    }
+
+    @Bean
+    Approvals approvals(Transactions transactions, DailyLimits limits, Staff staff) {
+        return new Approvals(transactions, limits, staff);
     }
 
     @Bean

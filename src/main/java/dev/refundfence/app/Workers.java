@@ -23,11 +23,15 @@ class Workers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
-    // Longer than a provider's connect and read time-outs plus the time to store the reply.
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    // Temporal's default. A worker that stops cancels its polls, and loses a task that was already on its way. That
+    // task may belong to a claim of this instance, and Temporal dispatches it again only after this time.
+    private static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(10);
 
-    // A healthy refund finishes sooner. Slower claims are left to expire with their lease.
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(8);
+    // Claims that take longer are left to expire with their lease.
+    private static final Duration DRAIN_TIMEOUT = WORKFLOW_TASK_TIMEOUT.plusSeconds(5);
+
+    // The addition is longer than a provider's connect and read time-outs plus the time to store the reply.
+    private static final Duration STOP_TIMEOUT = DRAIN_TIMEOUT.plusSeconds(12);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 

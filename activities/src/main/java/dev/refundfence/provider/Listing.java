@@ -74,7 +74,7 @@ public final class Listing {
     }
 
     /**
-     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The other refunds on those pages
+     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The refunds on those pages that lack our key
      * are the result's {@code reports}.
      *
      * @param fetch requests the page after a cursor, or the first page
@@ -90,7 +90,7 @@ public final class Listing {
         List<ListedRefund> seen = new ArrayList<>();
         ProviderResult result = read(order, maxRequests, fetch, parse, onError, seen);
         List<ProviderEvent> others = seen.stream()
-                .filter(refund -> !isOurs(order, refund))
+                .filter(refund -> !order.providerKey().value().equals(refund.reference()))
                 .map(ListedRefund::report)
                 .filter(Objects::nonNull)
                 .toList();

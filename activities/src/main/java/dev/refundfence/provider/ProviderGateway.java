@@ -55,7 +55,7 @@ public interface ProviderGateway {
     ProviderResult lookUp(CallOrder order, Way way);
 
     /**
-     * Looks up any refund of the account by the provider's id, with one request. If it is found, it is the one element of the
+     * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
      * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so.
      *
      * @param providerRefundId untrusted text
@@ -67,7 +67,8 @@ public interface ProviderGateway {
     /**
      * Reads the order's payment. Called before a send if the contract's {@code readsPayment} says so.
      *
-     * @param knownRefundedMinor what our books show as refunded at the provider; if its total differs, the refunds are listed
+     * @param knownRefundedMinor what our books show as refunded at the provider; if its total differs, the refunds are listed.
+     *     With -1 they are listed whenever its total is above zero
      * @throws IllegalArgumentException for a malformed payment id
      */
     default PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
@@ -78,7 +79,7 @@ public interface ProviderGateway {
      * The result of reading a payment. The lists hold what was seen, also if a later request got no answer.
      *
      * @param refunds the listed refunds, ours included
-     * @param disputes those that are open or lost
+     * @param disputes those that are open, lost or won; no inquiries
      */
     record PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
 

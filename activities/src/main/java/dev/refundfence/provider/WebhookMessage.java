@@ -1,6 +1,7 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderEvent;
 
 /** The result of reading an incoming webhook. */
@@ -18,6 +19,9 @@ public sealed interface WebhookMessage {
 
     /** Authentic, about a chargeback. */
     record Disputed(Dispute dispute) implements WebhookMessage {}
+
+    /** Authentic. It says that money may have left a payment, but names no refund or dispute. */
+    record Hinted(PaymentHint hint) implements WebhookMessage {}
 
     /** Authentic, but irrelevant to refunds. It is not stored. */
     record Ignored() implements WebhookMessage {}

@@ -1,6 +1,5 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -14,6 +13,9 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +29,9 @@ class LateEvidenceTest {
     private final Worker worker = new Worker(store.pool, provider);
     private final Fence first = store.held();
     private final long job = first.jobId();
+    private final String payment = store.rows.job(job).getPaymentId();
     private final Succeeded success = StoreFixture.succeeded(first);
-    private final Failed bounce = new Failed(success.providerRefundId(), "account_closed");
+    private final Failed failure = new Failed(success.providerRefundId(), "account_closed");
 
     @BeforeAll
     static void migrate() {
@@ -52,7 +55,7 @@ class LateEvidenceTest {
     @Test
     void hint_about_a_refund_that_waits_is_looked_up_and_not_believed() {
         send(new Unknown("http_500"));
-        store.evidenceArrived(job, bounce, false);
+        store.evidenceArrived(job, failure, false);
         assertThat(lookUp(new NotFound("by_key"))).isEqualTo("rescheduled");
         assertThat(store.rows.unread(job)).isEmpty();
     }
@@ -63,87 +66,66 @@ class LateEvidenceTest {
         provider.cannotLookUp();
         assertThat(lookUp(success)).isEqualTo("rescheduled");
         store.evidenceArrived(job, success, true);
-        assertThat(lookUp(bounce)).isEqualTo("completed");
+        assertThat(lookUp(failure)).isEqualTo("completed");
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
     void return_that_is_reported_and_looked_up_opens_the_balance() {
         send(success);
-        store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(bounce)).isEqualTo("returned");
+        store.evidenceArrived(job, failure, false);
+
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
     }
 
     @Test
-    void lie_about_a_success_is_looked_up_and_the_success_stands() {
+    void hint_of_a_return_that_look_ups_deny_changes_nothing_and_is_a_case_after_the_time_limit() {
         send(success);
-        long lie = store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(success)).isEqualTo("unconfirmed");
-        assertThat(store.rows.unread(job)).containsExactly(lie);
+        store.evidenceArrived(job, failure, false);
+        assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
+        assertThat(store.rows.openCases(payment)).isEmpty();
+
+        store.rows.hintsAge(payment, "25 HOUR");
+
+        assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
+        assertThat(store.rows.openCases(payment)).containsExactly("hint_unproven");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
     }
 
     @Test
-    void evidence_that_no_look_up_confirmed_within_the_time_limit_is_given_up() {
-        send(success);
-        store.evidenceArrived(job, bounce, false);
-        store.backdateUnread(job, "25 HOUR");
-        assertThat(lookUp(new NotFound("by_id"))).isEqualTo("late_evidence_unconfirmed");
-        isAtRestAs("succeeded");
-    }
-
-    @Test
-    void second_success_under_another_id_is_reported_to_an_operator_and_changes_nothing() {
-        send(success);
-        store.evidenceArrived(job, new Succeeded("pr-second"), false);
-        assertThat(lookUp(success)).isEqualTo("paid_twice");
-        isAtRestAs("succeeded");
-        store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(bounce))
-                .as("the other one's money is gone: the balance stays closed")
-                .isEqualTo("paid_twice");
-    }
-
-    @Test
     void second_success_that_was_reported_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
-        succeedsWhileTelling(new Succeeded("pr-second"));
-        assertThat(lookUp(success)).isEqualTo("paid_twice");
+        succeedsWhileTelling(new Succeeded("second-" + job));
+
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.outflow("second-" + job).getNextLookUpAt()).isNotNull();
     }
 
     @Test
     void return_that_was_reported_while_the_success_was_being_booked_is_looked_up() {
-        succeedsWhileTelling(bounce);
-        assertThat(lookUp(bounce)).isEqualTo("returned");
+        succeedsWhileTelling(failure);
+
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
     }
 
     @Test
     void return_that_was_reported_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
         send(new Unknown("http_500"));
-        store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(success)).isEqualTo("completed");
-        assertThat(lookUp(bounce)).isEqualTo("returned");
-    }
+        store.evidenceArrived(job, failure, false);
 
-    @Test
-    void return_beside_a_second_success_opens_the_balance_once_the_second_ones_money_is_proven_to_be_back() {
-        send(success);
-        store.evidenceArrived(job, new Succeeded("pr-second"), false);
-        store.evidenceArrived(job, new Failed("pr-second", "account_closed"), false);
-        store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(bounce)).as("a hint is no proof").isEqualTo("paid_twice");
-        store.evidenceArrived(job, new Failed("pr-second", "account_closed"), true);
-        store.evidenceArrived(job, bounce, false);
-        assertThat(lookUp(bounce)).isEqualTo("returned");
+        assertThat(lookUp(success)).isEqualTo("completed");
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
     }
 
     @Test
     void success_after_a_failure_is_confirmed_for_an_operator_and_books_nothing() {
         send(new Declined("card_gone"));
         store.evidenceArrived(job, success, false);
-        assertThat(lookUp(success)).isEqualTo("confirmed");
-        isAtRestAs("failed");
+
+        assertThat(lookUpOutflow(success)).isEqualTo("failed");
+        assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
     }
 
     private void send(ProviderOutcome answer) {
@@ -169,10 +151,20 @@ class LateEvidenceTest {
         return store.rows.attempt(fence).getEndedAs();
     }
 
-    private void isAtRestAs(String state) {
-        assertThat(store.rows.job(job).getState()).isEqualTo(state);
-        assertThat(store.rows.unread(job)).isEmpty();
-        assertThat(store.claim(job).result()).isEqualTo(CLOSED);
+    /** Makes the planned look-up of the refund's outflow, and returns the refund's state. */
+    private String lookUpOutflow(ProviderOutcome answer) {
+        assertThat(store.rows.outflow(success.providerRefundId()).getNextLookUpAt())
+                .isNotNull();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
+        provider.answersNext(order -> reply(answer));
+        new OutflowCalls(
+                        new OutflowLookUps(store.transactions, Duration.ofHours(1)),
+                        new EvidenceInbox(store.transactions),
+                        provider.alone(),
+                        any -> true,
+                        refund -> {})
+                .lookUpDue(StoreFixture.LEDGER);
+        return store.rows.job(job).getState();
     }
 
     private static ProviderResult reply(ProviderOutcome outcome) {

@@ -5,34 +5,27 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
-import dev.refundfence.store.inbox.OutsideLookUps;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.store.payment.ReportedRefunds;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +36,11 @@ import java.util.UUID;
 final class OnePayment {
     static final long CAPTURED = 10_000;
 
-    final List<MetricEvent> metrics = new ArrayList<>();
     final List<RefundKey> woken = new ArrayList<>();
     final Transactions transactions;
     final EvidenceInbox inbox;
-    final OutsideLookUps lookUps;
-    final OutsideCalls outside;
+    final OutflowLookUps lookUps;
+    final OutflowCalls outflowCalls;
     boolean rateLimitHasRoom = true;
 
     private final StoreFixture store;
@@ -60,7 +52,7 @@ final class OnePayment {
     OnePayment(StoreFixture store, DashboardProvider provider) {
         this.store = store;
         name = provider.name;
-        transactions = new Transactions(store.pool, metrics::add);
+        transactions = store.transactions;
         Providers providers = new Providers(Map.of(LEDGER, provider));
         inbox = new EvidenceInbox(transactions);
         claims = new Claims(transactions, new Claims.Holder("worker-1", Duration.ofHours(1)), any -> name);
@@ -68,8 +60,8 @@ final class OnePayment {
                 new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
-        lookUps = new OutsideLookUps(transactions, Duration.ofHours(1));
-        outside = new OutsideCalls(lookUps, providers, any -> rateLimitHasRoom, woken::add);
+        lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
+        outflowCalls = new OutflowCalls(lookUps, inbox, providers, any -> rateLimitHasRoom, woken::add);
     }
 
     OnePayment register() {
@@ -95,10 +87,17 @@ final class OnePayment {
 
     /** Hands a line of a settlement file over as an import does. */
     void importLine(ReportedRefund line) {
-        transactions.write(sql -> {
-            ReportedRefunds.addAll(sql, LEDGER, name, List.of(line));
-            return line;
-        });
+        var settled = new SettlementLine(
+                1,
+                null,
+                line.providerRefundId(),
+                line.amount(),
+                SettlementLine.Status.of(line.status().word()),
+                line.providerPaymentIds(),
+                "",
+                false,
+                null);
+        inbox.storeUnmatched(source(), List.of(settled));
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
@@ -116,37 +115,39 @@ final class OnePayment {
         return answer.result();
     }
 
-    /** Skips the waits and leases of the outside look-ups and makes them. Returns whether any was planned. */
+    /** Skips the waits and leases of the outflows' look-ups and makes them. Returns whether any was planned. */
     boolean lookUp() {
         int planned = transactions.write(sql -> sql.execute(
-                "UPDATE reported_refunds SET next_look_up_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_look_up_at IS NOT NULL",
+                "UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_look_up_at IS NOT NULL",
                 LEDGER,
                 name));
         if (planned > 0) {
-            outside.lookUpDue(LEDGER);
+            outflowCalls.lookUpDue(LEDGER);
         }
         return planned > 0;
     }
 
-    /** Resolves the review once no send can be in flight. {@code id} is null except for a confirmed success. */
-    ResolutionAnswer resolve(RefundJobsRecord job, Resolution resolution, String id) {
-        if (job.getFirstSentAt() != null && resolution != Resolution.CONFIRM_SUCCEEDED) {
-            store.rows.sendsWereBegun(job.getId(), "2 HOUR");
-        }
-        return new Resolutions(transactions, any -> DashboardProvider.CONTRACT)
-                .applyAlone(new Proposal(
-                        new ExpectedVersion(job.getId(), RefundState.of(job.getState()), new Attempt(job.getAttempt())),
-                        resolution,
-                        new Proposal.Grounds("the dashboard", "seen"),
-                        id == null ? null : new Proposal.Moved(id, null),
-                        "ann"));
+    /** Two operators decide. */
+    ResolutionAnswer resolve(long job, Resolution resolution, Proposal.Details details) {
+        return store.decide(store.proposal(job, resolution, details));
+    }
+
+    void aDayPasses() {
+        store.rows.hintsAge(name, "25 HOUR");
     }
 
     StoredPayment balance() {
         return store.payments.find(SHOP, name).orElseThrow();
     }
 
-    List<OutsideMoney.StoredEntry> entries() {
-        return store.payments.outsideMoney(SHOP, name, 100);
+    /** The state and the counted amount of each outflow that no refund accounts for, the newest first. */
+    List<String> entries() {
+        return store.payments.outsideMoney(SHOP, name, 100).stream()
+                .map(entry -> entry.state().word() + " " + entry.countedMinor())
+                .toList();
+    }
+
+    List<String> cases() {
+        return store.rows.openCases(name);
     }
 }

@@ -4,7 +4,6 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
@@ -55,7 +54,7 @@ class OutsideLinesTest {
 
         assertThat(store.payments.find(SHOP, "wrong").orElseThrow().outsideMinor())
                 .isZero();
-        assertThat(entries()).containsExactly("booked 3000");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     @Test
@@ -66,13 +65,13 @@ class OutsideLinesTest {
                 new Payment(SHOP, "second", new Payment.At(LEDGER, provider.name, "second"), new Money(9_000, "EUR")));
 
         books.importLine(line(id, provider.name));
-        assertThat(entries()).containsExactly("reported 3000");
+        assertThat(books.entries()).containsExactly("reported 3000");
         books.importLine(line(id, "second"));
 
         assertThat(store.payments.find(SHOP, "second").orElseThrow().outsideMinor())
                 .isZero();
         books.lookUp();
-        assertThat(entries()).containsExactly("booked 3000");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     @Test
@@ -84,7 +83,7 @@ class OutsideLinesTest {
 
         books.lookUp();
 
-        assertThat(entries()).containsExactly("booked 3000");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     @Test
@@ -100,16 +99,10 @@ class OutsideLinesTest {
         books.importLine(line(ours.id, provider.name));
 
         assertThat(books.balance().outsideMinor()).isZero();
-        assertThat(books.turn(job)).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(store.rows.outflow(ours.id).getJobId()).isEqualTo(job);
     }
 
     private static ReportedRefund line(String id, String... paymentIds) {
         return new ReportedRefund(id, List.of(paymentIds), new Money(3_000, "EUR"), Status.SUCCEEDED);
-    }
-
-    private List<String> entries() {
-        return books.entries().stream()
-                .map(stored -> stored.entry().state().word() + " " + stored.countedMinor())
-                .toList();
     }
 }

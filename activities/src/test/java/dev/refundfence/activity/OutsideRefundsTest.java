@@ -6,25 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.DashboardProvider.Form;
 import dev.refundfence.activity.DashboardProvider.Refund;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Reviews;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,16 +73,16 @@ class OutsideRefundsTest {
     void a_hint_closes_the_balance_at_once_and_only_a_look_up_opens_it() {
         books.register();
         Refund refund = byHand(3_000);
-        assertThat(entries()).containsExactly("reported 3000");
+        assertThat(books.entries()).containsExactly("reported 3000");
         books.lookUp();
-        assertThat(entries()).containsExactly("booked 3000");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
 
         refund.status = Status.FAILED;
         books.tell(provider.event(refund, Form.FULL));
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
         books.lookUp();
 
-        assertThat(entries()).containsExactly("reversed 0");
+        assertThat(books.entries()).containsExactly("reversed 0");
         assertThat(books.lookUp()).isFalse();
         assertThat(orphans()).isZero();
     }
@@ -91,7 +92,7 @@ class OutsideRefundsTest {
         byHand(3_000);
         books.importLine(provider.event(provider.make(null, 500), Form.FULL).refund());
         assertThat(books.lookUp()).isFalse();
-        assertThat(orphans()).isOne();
+        assertThat(orphans()).isEqualTo(2);
 
         books.register();
 
@@ -121,7 +122,7 @@ class OutsideRefundsTest {
         books.inbox.store(
                 new EvidenceSource(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
 
-        assertThat(entries()).isEmpty();
+        assertThat(books.entries()).isEmpty();
     }
 
     @Test
@@ -134,7 +135,7 @@ class OutsideRefundsTest {
         books.rateLimitHasRoom = true;
         books.lookUp();
 
-        assertThat(entries()).containsExactly("booked 3000");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     @Test
@@ -146,64 +147,11 @@ class OutsideRefundsTest {
 
         books.lookUp();
 
-        assertThat(entries()).isEmpty();
+        assertThat(books.entries()).isEmpty();
         assertThat(books.woken).containsExactly(store.rows.key(job));
         assertThat(store.rows.observations(job)).containsExactly("event null succeeded", "lookup null succeeded");
         books.turn(job);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
-    }
-
-    @Test
-    void a_look_up_has_one_holder_and_an_old_reply_does_not_undo_a_newer_one() {
-        books.register();
-        Refund refund = byHand(3_000);
-        ProviderEvent success = provider.event(refund, Form.FULL);
-        var old = books.lookUps.claim(LEDGER, provider.name, refund.id).orElseThrow();
-        assertThat(books.lookUps.claim(LEDGER, provider.name, refund.id)).isEmpty();
-        refund.status = Status.FAILED;
-        books.lookUp();
-
-        books.lookUps.write(
-                old, success, success.refund().outcome(), provider.contract().timeLimits());
-
-        assertThat(entries()).containsExactly("reversed 0");
-    }
-
-    @Test
-    void a_provider_that_cannot_be_asked_is_left_alone_for_its_retry_after_and_asked_on_after_the_alert() {
-        books.register();
-        byHand(3_000);
-        byHand(1_000);
-        scripted = new ProviderGateway.ProviderResult(
-                new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
-        books.lookUp();
-        assertThat(asked).hasSize(1);
-        assertThat(count("reported_refunds", "next_look_up_at > UTC_TIMESTAMP(6) + INTERVAL 40 MINUTE"))
-                .isOne();
-
-        aDayPasses();
-        books.lookUp();
-        books.outside.lookUpDue(LEDGER);
-
-        assertThat(entries()).containsExactly("unconfirmed 1000", "unconfirmed 3000");
-        assertThat(books.metrics).contains(new MetricEvent.OutsideUnconfirmed());
-        scripted = null;
-        books.lookUp();
-        assertThat(entries()).containsExactly("booked 1000", "booked 3000");
-    }
-
-    @Test
-    void a_refund_that_the_provider_denies_for_a_day_is_dropped_if_only_a_file_told_of_it() {
-        books.register().tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
-        books.importLine(
-                provider.event(new Refund("re-typed", null, 1_000), Form.FULL).refund());
-        books.lookUp();
-        assertThat(entries()).containsExactly("reported 1000", "reported 3000");
-
-        aDayPasses();
-        books.lookUp();
-
-        assertThat(entries()).containsExactly("reversed 0", "unconfirmed 3000");
     }
 
     @Test
@@ -215,19 +163,20 @@ class OutsideRefundsTest {
         books.lookUp();
         books.turn(job);
         assertThat(store.rows.job(job).getPendingReason())
-                .endsWith("30.00 EUR of this payment was refunded elsewhere, as " + first.id);
+                .endsWith("refund " + first.id + " of 30.00 EUR may have paid the same debt");
 
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
         byHand(1_000);
         books.lookUp();
-        sendAgain(job);
+        books.turn(job);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
-        sendAgain(job);
+        bothOwed(job);
 
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
     }
 
     @Test
-    void a_send_that_another_review_ordered_does_not_overrule_an_outside_refund() {
+    void send_again_after_another_review_does_not_overrule_an_outside_refund() {
         long job = books.register().accept(5_000);
         Refund large = byHand(6_000);
         byHand(5_000);
@@ -238,15 +187,15 @@ class OutsideRefundsTest {
         books.tell(provider.event(large, Form.FULL));
         books.lookUp();
 
-        sendAgain(job);
-
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        assertThat(obstacle(books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE)))
+                .isEqualTo(Obstacle.MAY_BE_PAID);
     }
 
     @Test
     void another_amount_that_is_asked_for_afterwards_is_sent() {
         books.register();
         byHand(3_000);
+        books.lookUp();
 
         books.turn(books.accept(7_000));
 
@@ -272,10 +221,10 @@ class OutsideRefundsTest {
         books.lookUp();
         books.turn(job);
 
-        assertThat(confirm(job, "re-foreign")).isInstanceOf(ResolutionAnswer.Ambiguous.class);
-        assertThat(confirm(job, larger.id)).isEqualTo(new ResolutionAnswer.OtherMoneyMoved(new Money(4_000, "EUR")));
+        assertThat(obstacle(confirm(job, "re-foreign"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);
+        assertThat(obstacle(confirm(job, larger.id))).isEqualTo(Obstacle.MOVED_MINOR_INVALID);
         assertThat(confirm(job, same.id)).isInstanceOf(ResolutionAnswer.Applied.class);
-        assertThat(entries()).containsExactly("booked 4000");
+        assertThat(books.entries()).containsExactly("confirmed 4000");
         assertThat(books.balance().refundableMinor()).isEqualTo(3_000);
     }
 
@@ -287,53 +236,56 @@ class OutsideRefundsTest {
         books.turn(job);
         books.tell(provider.event(new Refund("re-large", null, 9_000), Form.FULL));
         books.lookUp();
-        aDayPasses();
+        books.aDayPasses();
         books.lookUp();
         books.importLine(new ReportedRefund("re-other", List.of("a", "b"), new Money(500, "EUR"), Status.SUCCEEDED));
 
-        assertThat(confirm(job, "re-large")).isEqualTo(new ResolutionAnswer.OtherMoneyMoved(new Money(9_000, "EUR")));
-        assertThat(confirm(job, "re-other")).isInstanceOf(ResolutionAnswer.Ambiguous.class);
-        assertThat(entries()).containsExactly("unconfirmed 9000", "booked 500");
+        assertThat(obstacle(confirm(job, "re-large"))).isEqualTo(Obstacle.MOVED_MINOR_INVALID);
+        assertThat(obstacle(confirm(job, "re-other"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);
+        assertThat(books.entries()).containsExactly("reported 9000", "confirmed 500");
     }
 
     @Test
-    void a_second_refund_under_our_key_stays_counted_and_its_excess_raises_the_alert() {
+    void a_second_refund_under_our_key_stays_counted_and_is_a_case() {
         books.turn(books.register().accept(6_000));
         books.tell(provider.event(provider.make(provider.refunds.getFirst().key, 6_000), Form.WITHOUT_KEY));
 
         books.lookUp();
 
-        assertThat(entries()).containsExactly("booked 6000");
-        assertThat(books.metrics).contains(new MetricEvent.Exceeded());
+        assertThat(books.entries()).containsExactly("confirmed 6000");
+        assertThat(books.cases()).containsExactlyInAnyOrder("paid_twice", "exceeds_captured");
     }
 
     @Test
-    void a_success_that_is_matched_late_to_a_failed_refund_causes_a_look_up() {
-        long job = store.closedAsFailed().jobId();
-        tellEarly("re-late", Status.SUCCEEDED);
-        store.rows.execute("UPDATE refund_jobs SET provider_refund_id = 're-late' WHERE id = " + job);
+    void a_refund_that_was_paid_before_the_database_lost_it_is_a_case_if_its_repetition_is_refused() {
+        RefundRequest request = StoreFixture.request(provider.name, 6_000);
+        books.register();
+        store.acceptances.accept(request);
+        long lost = store.rows.jobId(request.key());
+        Refund paid = provider.make(store.rows.job(lost).getProviderKey(), 6_000);
+        store.cancels.cancel(request.key());
+        store.asOwner("DELETE FROM refund_jobs WHERE id = " + lost);
+        books.tell(provider.event(paid, Form.FULL));
+        books.lookUp();
+        assertThat(store.acceptances.accept(request)).isInstanceOf(AcceptAnswer.Refused.class);
 
         new OverdueRefunds(store.transactions, StoreFixture::account).matchOrphans(100);
+        books.lookUp();
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
     }
 
     @Test
-    void a_return_that_is_matched_late_outlasts_a_look_up_that_still_shows_the_success() {
+    void a_return_that_came_before_the_success_outlasts_it() {
         Fence fence = store.held();
-        tellEarly("pr-" + fence.jobId(), Status.FAILED);
+        String id = "pr-" + fence.jobId();
+        Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));
+
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        new OverdueRefunds(store.transactions, StoreFixture::account).matchOrphans(100);
 
-        store.conclude(store.claimed(fence.jobId()), NextAction.RECONCILE, StoreFixture.succeeded(fence));
-
-        assertThat(store.rows.job(fence.jobId()).getNextRunAt()).isNotNull();
-    }
-
-    private void tellEarly(String id, Status status) {
-        books.inbox.store(
-                new EvidenceSource(LEDGER, StoreFixture.ACCOUNT, false),
-                provider.event(id, new Refund(id, null, 1_500), status, Form.FULL));
+        assertThat(store.rows.outflow(id).getHint()).isEqualTo("failed");
+        assertThat(store.rows.outflow(id).getNextLookUpAt()).isNotNull();
     }
 
     private Refund byHand(long minor) {
@@ -342,26 +294,13 @@ class OutsideRefundsTest {
         return refund;
     }
 
-    private void sendAgain(long job) {
-        books.resolve(store.rows.job(job), Resolution.SEND_AGAIN, null);
+    private void bothOwed(long job) {
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
         books.turn(job);
     }
 
     private ResolutionAnswer confirm(long job, String id) {
-        return books.resolve(store.rows.job(job), Resolution.CONFIRM_SUCCEEDED, id);
-    }
-
-    private void aDayPasses() {
-        store.rows.execute(
-                "UPDATE reported_refunds SET first_look_up_at = UTC_TIMESTAMP(6) - INTERVAL 25 HOUR WHERE provider_account = '"
-                        + provider.name + "'");
-    }
-
-    /** The newest first. */
-    private List<String> entries() {
-        return books.entries().stream()
-                .map(stored -> stored.entry().state().word() + " " + stored.countedMinor())
-                .toList();
+        return books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.booking(id, null));
     }
 
     private long orphans() {
@@ -371,9 +310,7 @@ class OutsideRefundsTest {
                         .count();
     }
 
-    private int count(String table, String where) {
-        return store.transactions.read(
-                sql -> sql.fetch("SELECT 1 FROM " + table + " WHERE provider_account = ? AND " + where, provider.name)
-                        .size());
+    private static Obstacle obstacle(ResolutionAnswer answer) {
+        return ((ResolutionAnswer.Refused) answer).obstacle();
     }
 }

@@ -3,15 +3,20 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +41,7 @@ class PaymentReadTest {
     private final List<Dispute> disputes = new ArrayList<>();
     private PaymentRead answer = shown(OnePayment.CAPTURED, null, Refunds.EXPLAINED);
     private boolean losesRequests;
+    private boolean refusesAsRefunded;
 
     private final DashboardProvider provider = new DashboardProvider("read-" + NUMBER.incrementAndGet()) {
         @Override
@@ -56,6 +62,10 @@ class PaymentReadTest {
 
         @Override
         public ProviderResult send(CallOrder order) {
+            if (refusesAsRefunded) {
+                var reply = new CallResult.Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null));
+                return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
+            }
             return losesRequests ? silence() : super.send(order);
         }
     };
@@ -108,7 +118,7 @@ class PaymentReadTest {
         assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
         assertThat(provider.refunds).hasSize(1);
 
-        sendAgain(job);
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
         assertThat(turn(job)).isEqualTo("succeeded");
         assertThat(reads).containsExactly(0L, 2_000L);
     }
@@ -169,12 +179,102 @@ class PaymentReadTest {
         assertThat(provider.refunds).isEmpty();
     }
 
+    @Test
+    void a_reported_total_counts_until_the_read_has_named_its_refunds() {
+        provider.make(null, 2_000);
+        hint(new Money(2_000, "EUR"));
+        long job = books.accept(3_000);
+        assertThat(books.entries()).containsExactly("reported 2000");
+
+        books.lookUp();
+
+        assertThat(reads).containsExactly(-1L);
+        assertThat(books.entries()).containsExactly("confirmed 2000");
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+    }
+
+    @Test
+    void only_the_part_of_a_total_that_our_refunds_do_not_explain_counts() {
+        turn(books.accept(3_000));
+
+        hint(new Money(3_000, "EUR"));
+        assertThat(books.lookUp()).isFalse();
+
+        hint(new Money(3_500, "EUR"));
+        hint(new Money(3_200, "EUR"));
+        assertThat(books.entries()).containsExactly("reported 500");
+    }
+
+    @Test
+    void a_total_that_the_read_does_not_explain_stops_sends_and_is_a_case_after_a_day() {
+        hint(new Money(2_000, "EUR"));
+        answer = new PaymentRead.NoAnswer(new NotSent("busy"));
+        books.lookUp();
+        answer = shown(OnePayment.CAPTURED, null, Refunds.UNEXPLAINED);
+        books.lookUp();
+        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
+        assertThat(books.cases()).isEmpty();
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.entries()).containsExactly("reported 2000");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_refusal_as_already_refunded_closes_the_balance_until_the_read_shows_the_refund() {
+        refusesAsRefunded = true;
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
+        assertThat(books.entries()).containsExactly("reported 10000");
+
+        provider.make(null, 8_000);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 8000");
+        assertThat(books.balance().refundableMinor()).isEqualTo(2_000);
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_refusal_as_already_refunded_is_not_settled_by_a_read_that_shows_nothing() {
+        refusesAsRefunded = true;
+        turn(books.accept(3_000));
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.balance().refundableMinor()).isZero();
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_chargeback_in_a_file_is_confirmed_or_refuted_by_the_read() {
+        Money lost = new Money(500, "EUR");
+        for (String id : List.of("dp-real", "dp-mistyped")) {
+            books.inbox.storeChargeback(
+                    books.source(),
+                    new ReportedRefund(id, List.of(provider.name), lost, ReportedRefund.Status.SUCCEEDED));
+        }
+        assertThat(books.balance().outsideMinor()).isEqualTo(1_000);
+        disputes.add(new Dispute("dp-real", List.of(provider.name), Dispute.Status.LOST, lost, null));
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0", "confirmed 500");
+    }
+
+    private void hint(Money total) {
+        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), total));
+    }
+
     private static PaymentRead shown(long captured, String unsupported, Refunds refunds) {
         return new PaymentRead.Shown(new Money(captured, "EUR"), unsupported, false, refunds);
     }
 
     private void sendAgain(long job) {
-        books.resolve(store.rows.job(job), Resolution.SEND_AGAIN, null);
+        books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
     }
 
     /** Returns the state after one claim, with the reason of a review or a failure. */

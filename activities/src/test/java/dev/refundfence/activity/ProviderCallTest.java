@@ -8,6 +8,7 @@ import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
@@ -21,8 +22,6 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.review.Orphans.Orphan;
-import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -80,15 +79,16 @@ class ProviderCallTest {
     }
 
     @Test
-    void reply_for_a_refund_that_the_database_has_lost_is_kept_as_an_orphan() {
+    void reply_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
         Fence fence = store.held();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.answersNext(order -> {
             store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
             return provider.carryOut(order);
         });
         ProviderOutcome heard = worker.send(fence);
-        assertThat(new Reviews(store.transactions).orphans(0, 10))
-                .extracting(Orphan::providerRefundId)
+        assertThat(store.payments.outsideMoney(StoreFixture.SHOP, payment, 10))
+                .extracting(PaymentBooks.Entry::reference)
                 .containsExactly(heard.namedRefundId());
     }
 

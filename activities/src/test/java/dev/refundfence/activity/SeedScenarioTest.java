@@ -4,7 +4,6 @@ import static dev.refundfence.refund.ClaimAnswer.Result.BUSY;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -70,7 +69,7 @@ class SeedScenarioTest {
         assertThat(provider.movements(job.getProviderKey())).isEqualTo(1);
         assertThat(provider.requests()).containsOnlyOnce("send " + job.getProviderKey());
         assertThat(job.getState()).isEqualTo("succeeded");
-        assertThat(store.rows.count(PAYMENT_REFUNDS, fence.jobId())).isEqualTo(1);
+        assertThat(store.rows.bookings(fence.jobId())).isEqualTo(1);
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
         assertThat(new BookAudit(store.transactions).differences()).isEmpty();

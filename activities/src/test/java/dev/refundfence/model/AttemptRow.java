@@ -8,6 +8,11 @@ final class AttemptRow {
     /** Whether this look-up began after max_in_flight had passed since the last send. */
     boolean afterMaxInFlight;
 
+    /** Whether max_in_flight has passed since this send began. Kept only where an operator acts. */
+    boolean outOfFlight;
+    /** Whether a look-up was claimed after that. */
+    boolean lookedUpSince;
+
     CallOutcome result = CallOutcome.NONE;
     /** Begin-call refused for a reason that only a look-up or the evidence can settle. */
     boolean needsLookUp;
@@ -21,6 +26,8 @@ final class AttemptRow {
         kind = codec.constant(kind, ClaimKind.ALL);
         called = codec.flag(called);
         afterMaxInFlight = codec.flag(afterMaxInFlight);
+        outOfFlight = codec.flag(outOfFlight);
+        lookedUpSince = codec.flag(lookedUpSince);
         result = codec.constant(result, CallOutcome.ALL);
         needsLookUp = codec.flag(needsLookUp);
         ended = codec.flag(ended);
@@ -31,6 +38,8 @@ final class AttemptRow {
         kind = ClaimKind.SEND;
         called = false;
         afterMaxInFlight = false;
+        outOfFlight = false;
+        lookedUpSince = false;
         result = CallOutcome.NONE;
         needsLookUp = false;
         ended = false;
@@ -39,6 +48,11 @@ final class AttemptRow {
     /** Whether this is a begun send that may have reached the provider. */
     boolean isOpenSend() {
         return kind == ClaimKind.SEND && called && !result.isUnsent();
+    }
+
+    /** Whether this send may have reached the provider and has no reply. */
+    boolean isUnanswered() {
+        return isOpenSend() && result == CallOutcome.NONE;
     }
 
     /** The call's outcome, as {@code RefundHistory.lastOutcome} reads it. */

@@ -44,11 +44,15 @@ final class CallSteps {
             return StopReason.ALREADY_BEGUN;
         }
         boolean send = worker.kind == ClaimKind.SEND;
-        if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0 && !world.job.state.isClosed()) {
+        if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0) {
             return StopReason.UNREAD_EVIDENCE;
         }
         if (!send && setting.keeps(Guard.NO_CALL_OVER_PROOF) && EvidenceRule.hasUnreadProof(world)) {
             return StopReason.UNREAD_EVIDENCE;
+        }
+        // No send of ours explains it, so the first one waits until it is confirmed or refuted.
+        if (send && !world.everSent() && world.job.first == FirstOutflow.REPORTED) {
+            return StopReason.OUTSIDE_REPORTED;
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
             return StopReason.KEY_TOO_OLD;

@@ -5,10 +5,7 @@ import java.util.Locale;
 /** What a claim is for. */
 public enum ClaimKind {
     SEND,
-    RECONCILE,
-
-    /** A look-up of a closed refund, made because evidence contradicts its outcome. */
-    VERIFY;
+    RECONCILE;
 
     static final ClaimKind[] ALL = values();
 

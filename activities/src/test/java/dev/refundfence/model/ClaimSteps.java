@@ -85,12 +85,8 @@ final class ClaimSteps {
 
     /** A takeover looks up first, because the previous holder may have begun a send. */
     private ClaimKind kindOfNext(World world) {
-        return switch (world.job.state) {
-            case READY -> world.job.next;
-            case RUNNING -> setting.keeps(Guard.RECONCILE_FIRST) ? ClaimKind.RECONCILE : world.job.next;
-            case SUCCEEDED, FAILED, MANUAL_REVIEW, RETURNED, CANCELLED ->
-                setting.keeps(Guard.CLOSED_IS_LOOKED_UP) ? ClaimKind.VERIFY : world.job.next;
-        };
+        boolean takeover = world.job.state == RefundState.RUNNING;
+        return takeover && setting.keeps(Guard.RECONCILE_FIRST) ? ClaimKind.RECONCILE : world.job.next;
     }
 
     /** The claim transaction. Repeating a claim id returns the same fence while that claim holds the refund. */
@@ -130,9 +126,10 @@ final class ClaimSteps {
         job.claimId = id;
         job.leaseOver = false;
         job.claimOld = false;
-        job.next = kind == ClaimKind.SEND ? ClaimKind.SEND : ClaimKind.RECONCILE;
-        if (!job.state.isClosed()) {
-            job.state = RefundState.RUNNING;
+        job.next = kind;
+        job.state = RefundState.RUNNING;
+        for (AttemptRow row : world.rows) {
+            row.lookedUpSince |= kind == ClaimKind.RECONCILE && row.outOfFlight;
         }
         world.rows[job.attempt].claimId = id;
         world.rows[job.attempt].kind = kind;

@@ -1,6 +1,5 @@
 package dev.refundfence.model;
 
-import dev.refundfence.refund.RefundState;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -19,12 +18,6 @@ final class DecisionTable {
     Set<WriteDecision> possibleDecisions(World world, Worker worker) {
         CallOutcome last =
                 worker.outcome == CallOutcome.NONE ? world.rows[world.job.attempt].outcome() : worker.outcome;
-        return world.job.state.isClosed() && setting.keeps(Guard.CLOSED_HAS_OWN_DECISIONS)
-                ? closed(world, last)
-                : open(world, last);
-    }
-
-    private Set<WriteDecision> open(World world, CallOutcome last) {
         Evidence all = Evidence.stored(world);
         boolean failed = all.failed() || last == CallOutcome.FAILED;
         boolean anew = all.succeededAnew() || last == CallOutcome.SUCCEEDED_ANEW;
@@ -133,33 +126,5 @@ final class DecisionTable {
         boolean promised = setting.contract().mayResend || !setting.keeps(Guard.RESEND_BY_CONTRACT);
         boolean resend = promised && world.job.keyAge == 0;
         return EnumSet.of(WriteDecision.LOOK_UP_NEXT, resend ? WriteDecision.SEND_NEXT : WriteDecision.REVIEW);
-    }
-
-    /** Mirrors {@code VerifyPolicy}: decides after the look-up of a closed refund. */
-    private Set<WriteDecision> closed(World world, CallOutcome last) {
-        Evidence unread = Evidence.of(world, world.unread);
-        if (world.job.state == RefundState.SUCCEEDED) {
-            if (isSecondSuccessReported(world)) {
-                return EnumSet.of(WriteDecision.PAID_TWICE);
-            }
-            // A refusal can be unread here only if a guard is removed.
-            if ((unread.failed() || unread.says(CallOutcome.DECLINED)) && last != CallOutcome.SUCCEEDED) {
-                return EnumSet.of(WriteDecision.RETURN);
-            }
-        } else if (last == CallOutcome.FAILED && !setting.contract().executesFailedAgain && !unread.succeededAnew()) {
-            return EnumSet.of(WriteDecision.AGREE);
-        } else if (unread.succeeded()) {
-            return EnumSet.of(WriteDecision.ALERT);
-        }
-        return EnumSet.of(WriteDecision.ASK_LATER, WriteDecision.GIVE_UP);
-    }
-
-    private boolean isSecondSuccessReported(World world) {
-        Evidence all = Evidence.stored(world);
-        if (!world.job.bookedAnew) {
-            return all.succeededAnew();
-        }
-        return (all.succeededFirst() || all.has(Event.SUCCESS_HINT))
-                && (setting.contract().executesFailedAgain || !all.failed());
     }
 }

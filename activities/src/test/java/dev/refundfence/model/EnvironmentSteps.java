@@ -31,11 +31,7 @@ final class EnvironmentSteps {
         }
         // By the contract, no request is still in flight once max_in_flight has passed.
         if (isMaxInFlightRelevant(world) && !job.maxInFlightOver && world.provider.wireIsEmpty()) {
-            choices.step(() -> "max_in_flight passes since the last begun send", next -> {
-                passes(next, Time.FLIGHT);
-                next.job.maxInFlightOver = true;
-                stall(next);
-            });
+            choices.step(() -> "max_in_flight passes since the last begun send", this::flightEnds);
         }
         if (world.everSent() && job.keyAge == 0) {
             choices.fault(Fault.FORGET, () -> "the key is about to expire", next -> {
@@ -50,6 +46,17 @@ final class EnvironmentSteps {
                 stall(next);
             });
         }
+    }
+
+    private void flightEnds(World world) {
+        Job job = world.job;
+        passes(world, Time.FLIGHT);
+        job.maxInFlightOver = true;
+        job.claimOld |= job.claimId != 0 && !world.rows[job.attempt].called;
+        for (AttemptRow row : world.rows) {
+            row.outOfFlight |= row.isUnanswered() && setting.has(Fault.OPERATOR);
+        }
+        stall(world);
     }
 
     private static void waits(World world, Choices<World> choices) {
@@ -168,8 +175,10 @@ final class EnvironmentSteps {
     void arrives(World world, Event event) {
         world.trace.add(World.OUTSIDE, () -> new Operation.StoreEvent(event), () -> "stored");
         world.events |= event.bit();
-        world.noteProof(event.bit());
-        new EvidenceRule(setting).arrived(world, event.bit());
+
+        EvidenceRule evidence = new EvidenceRule(setting);
+        evidence.arrived(world, event.bit());
+        evidence.count(world, event);
         boolean open = !world.job.state.isClosed();
         if (event == Event.SUCCESS_PROOF && open && !setting.keeps(Guard.EVENTS_THROUGH_THE_FENCE)) {
             world.job.state = RefundState.SUCCEEDED;

@@ -21,11 +21,6 @@ final class Evidence {
         return new Evidence(world, set);
     }
 
-    /** The stored observations that are not unread. */
-    static Evidence read(World world) {
-        return new Evidence(world, stored(world).set & ~world.unread);
-    }
-
     /** The observations whose bits are in {@code set}. */
     static Evidence of(World world, int set) {
         return new Evidence(world, set);
@@ -33,6 +28,10 @@ final class Evidence {
 
     static int bit(int attempt) {
         return 1 << (attempt - 1);
+    }
+
+    int size() {
+        return Integer.bitCount(set);
     }
 
     boolean has(Event event) {

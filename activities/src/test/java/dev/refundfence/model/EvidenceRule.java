@@ -2,13 +2,13 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 
-/** Mirrors the store's {@code EvidenceRule}: how evidence affects the refund when it is stored, and after every write. */
+/** Mirrors the store's {@code EvidenceRule}: how evidence affects the refund and its outflows when it is stored. */
 record EvidenceRule(Setting setting) {
-    static final int HINTS = Event.SUCCESS_HINT.bit() | Event.FAILURE_HINT.bit();
 
+    /** Makes an open refund due. A closed one has no unread evidence. */
     void arrived(World world, int bit) {
         Job job = world.job;
-        if ((bit & relevant(world)) == 0) {
+        if (job.state.isClosed() || (bit & Evidence.replies(world, CallOutcome.NOT_FOUND)) != 0) {
             return;
         }
         world.unread |= bit;
@@ -16,54 +16,50 @@ record EvidenceRule(Setting setting) {
             job.state = RefundState.READY;
         }
         if (job.claimId == 0 && job.state != RefundState.MANUAL_REVIEW) {
-            makeDue(world);
-        }
-    }
-
-    /** After a write, keeps the relevant part of {@code left} unread and marks everything else as read. */
-    void leaveUnread(World world, int left) {
-        world.unread = left & relevant(world);
-        if (world.unread != 0) {
-            makeDue(world);
+            boolean waits = job.notBefore && !hasUnreadProof(world) && setting.keeps(Guard.NOT_BEFORE);
+            job.due = waits && job.due != Due.NOW ? Due.AFTER_RETRY_AFTER : Due.NOW;
+            job.next = ClaimKind.RECONCILE;
         }
     }
 
     static boolean hasUnreadProof(World world) {
         Evidence unread = Evidence.of(world, world.unread);
-        return !world.job.state.isClosed() && (unread.succeeded() || unread.failed());
+        return unread.succeeded() || unread.failed();
     }
 
-    /** Whether a booked refund was returned and the hint that says so is already marked as read. */
-    static boolean isReturnMissed(World world) {
-        return world.job.state == RefundState.SUCCEEDED
-                && world.provider.refund == Provider.Refund.RETURNED
-                && Evidence.read(world).has(Event.FAILURE_HINT);
+    /** Applies an event to the outflow of the provider's first refund. A hint never stops it from counting. */
+    void count(World world, Event event) {
+        switch (event) {
+            case SUCCESS_PROOF -> count(world, CallOutcome.SUCCEEDED, false);
+            case FAILURE_PROOF -> count(world, CallOutcome.FAILED, false);
+            case SUCCESS_HINT -> world.job.first = world.job.first.afterHintOfSuccess(setting.contract());
+            case FAILURE_HINT -> {}
+        }
     }
 
-    private void makeDue(World world) {
+    /** Applies a proof to the outflow that it names. {@code current}: whether it is known to be the newest. */
+    void count(World world, CallOutcome proof, boolean current) {
         Job job = world.job;
-        boolean waits = job.notBefore && !hasUnreadProof(world) && setting.keeps(Guard.NOT_BEFORE);
-        job.due = waits && job.due != Due.NOW ? Due.AFTER_RETRY_AFTER : Due.NOW;
-        if (!job.state.isClosed() || setting.keeps(Guard.CLOSED_IS_LOOKED_UP)) {
-            job.next = ClaimKind.RECONCILE;
+        if (job.state.isClosed() && !setting.keeps(Guard.LATE_EVIDENCE_COUNTS)) {
+            return;
+        }
+        boolean wasConfirmed = job.first == FirstOutflow.CONFIRMED;
+        switch (proof) {
+            case SUCCEEDED, PENDING, FAILED ->
+                job.first = job.first.afterProof(proof != CallOutcome.FAILED, current, setting.contract());
+            case SUCCEEDED_ANEW -> job.second = true;
+            case NONE, NOT_SENT, THROTTLED, UNKNOWN, DECLINED, NOT_FOUND -> {}
+        }
+        if (wasConfirmed) {
+            returnIfUnpaid(job);
         }
     }
 
-    /** The evidence that affects an open refund or contradicts a closed one. Events refer to the provider's first refund. */
-    private int relevant(World world) {
-        int successes =
-                Evidence.replies(world, CallOutcome.SUCCEEDED) | Event.SUCCESS_PROOF.bit() | Event.SUCCESS_HINT.bit();
-        int failures =
-                Evidence.replies(world, CallOutcome.FAILED) | Event.FAILURE_PROOF.bit() | Event.FAILURE_HINT.bit();
-        if (!setting.keeps(Guard.DECLINED_IS_NOT_FAILED)) {
-            failures |= Evidence.replies(world, CallOutcome.DECLINED);
+    /** Reverses the booking of a failed outflow. The refund is returned unless another outflow has paid it. */
+    static void returnIfUnpaid(Job job) {
+        if (job.state == RefundState.SUCCEEDED && !job.bookedAnew && job.first == FirstOutflow.FAILED) {
+            job.booked = Math.max(0, job.booked - 1);
+            job.enter(job.second ? RefundState.SUCCEEDED : RefundState.RETURNED);
         }
-        int anew = Evidence.replies(world, CallOutcome.SUCCEEDED_ANEW);
-        return switch (world.job.state) {
-            case READY, RUNNING, MANUAL_REVIEW -> ~Evidence.replies(world, CallOutcome.NOT_FOUND);
-            case SUCCEEDED -> world.job.bookedAnew ? successes : (failures | anew);
-            case FAILED -> successes | anew;
-            case RETURNED, CANCELLED -> 0;
-        };
     }
 }

@@ -1,9 +1,6 @@
 package dev.refundfence.model;
 
-import dev.refundfence.model.Provider.Refund;
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundState;
-import java.util.Set;
 
 /** The fenced write: one transaction that changes the refund, its books and its unread evidence, or nothing. */
 final class FencedWrite {
@@ -19,7 +16,7 @@ final class FencedWrite {
 
     /** Whether the fence holds. The lease is ignored: a holder keeps an expired claim until it is taken over. */
     boolean applies(World world, Worker worker) {
-        boolean fenced = setting.keeps(worker.kind == ClaimKind.VERIFY ? Guard.VERIFY_FENCE : Guard.FENCE_IN_WRITE);
+        boolean fenced = setting.keeps(Guard.FENCE_IN_WRITE);
         return (!fenced || world.fenceHolds(setting, worker))
                 && (setting.keeps(Guard.NO_LEASE_IN_WRITE) || !world.job.leaseOver);
     }
@@ -37,7 +34,9 @@ final class FencedWrite {
         }
         checkSafety(world, worker, decision);
         checkOtherProperties(world, decision);
+        countOutflows(world, decision);
         apply(world, decision);
+        world.unread = 0;
         if (world.job.retryAfter && !world.job.notBefore) {
             world.recordViolation(Violation.RETRY_AFTER_FORGOTTEN);
         }
@@ -49,24 +48,21 @@ final class FencedWrite {
             world.job.bookedAnew = Evidence.stored(world).succeededAnew();
             if (setting.keeps(Guard.BOOKS_IN_ONE_TRANSACTION)) {
                 book(world.job);
+                EvidenceRule.returnIfUnpaid(world.job);
             } else {
                 worker.phase = Worker.Phase.TO_BOOK;
             }
         }
-        leaveUnread(world, decision);
     }
 
     /** The result that scripts expect, including the attempt's outcome and whether the evidence requires a booking. */
     private String result(World world, Worker worker) {
         AttemptRow row = world.rows[worker.attempt];
         if (applies(world, worker)) {
-            Set<WriteDecision> possible = decisions.possibleDecisions(world, worker);
-            boolean books = possible.contains(WriteDecision.COMPLETE) || possible.contains(WriteDecision.RETURN);
+            boolean books = decisions.possibleDecisions(world, worker).contains(WriteDecision.COMPLETE);
             return "applied on " + row.outcome() + (books ? ", to be booked" : "");
         }
-        boolean wrote =
-                row.claimId == worker.claimId && row.ended && !row.endedAs.equals(Cause.CONFIRM_SUCCEEDED.word());
-        return wrote ? "already_applied" : "superseded";
+        return row.claimId == worker.claimId && row.ended ? "already_applied" : "superseded";
     }
 
     /** Finds violations from the state alone. Using the guards here would make the search circular. */
@@ -94,9 +90,6 @@ final class FencedWrite {
         if (worker.outcome.isEvidence() && row.result == CallOutcome.NONE) {
             world.recordViolation(Violation.EVIDENCE_LOST);
         }
-        if (decision == WriteDecision.RETURN && world.provider.refund != Refund.RETURNED) {
-            world.recordViolation(Violation.CLOSED_WRONG);
-        }
     }
 
     private void checkOtherProperties(World world, WriteDecision decision) {
@@ -112,6 +105,24 @@ final class FencedWrite {
         }
         if (decision == WriteDecision.SEND_NEXT && !setting.contract().mayResend) {
             world.recordViolation(Violation.FUTILE_SEND);
+        }
+    }
+
+    /** Counts the replies that were left to this write, and the outcome that it closes the refund with. */
+    private void countOutflows(World world, WriteDecision decision) {
+        Evidence all = Evidence.stored(world);
+        // An earlier claim's success has had its turn to contradict a failure.
+        boolean own = world.rows[world.job.attempt].result == CallOutcome.SUCCEEDED;
+        if (own || (all.says(CallOutcome.SUCCEEDED) && world.job.first != FirstOutflow.FAILED)) {
+            evidence.count(world, CallOutcome.SUCCEEDED, false);
+        }
+        if (all.succeededAnew()) {
+            evidence.count(world, CallOutcome.SUCCEEDED_ANEW, false);
+        }
+        if (decision == WriteDecision.COMPLETE) {
+            evidence.count(world, all.succeededAnew() ? CallOutcome.SUCCEEDED_ANEW : CallOutcome.SUCCEEDED, true);
+        } else if (decision == WriteDecision.FAIL && all.failed() && !all.succeeded()) {
+            evidence.count(world, CallOutcome.FAILED, true);
         }
     }
 
@@ -136,39 +147,14 @@ final class FencedWrite {
                 job.reserved = 0;
             }
             case REVIEW -> job.enter(RefundState.MANUAL_REVIEW);
-            case RETURN -> {
-                job.enter(RefundState.RETURNED);
-                job.booked = Math.max(0, job.booked - 1);
-            }
-            case ASK_LATER -> job.due = next;
-            case AGREE -> job.due = Due.NEVER;
-            case ALERT, PAID_TWICE, GIVE_UP -> {
-                job.due = Due.NEVER;
-                // An alert about a mere hint does not excuse wrong books.
-                job.alerted |= (world.unread & ~EvidenceRule.HINTS) != 0;
-            }
         }
         if (!job.state.isClosed() && !setting.keeps(Guard.RESERVATION_HELD)) {
             job.reserved = 0;
         }
     }
 
-    /** Marks the evidence as read. Hints against a closing decision become unread, because they may be newer than its reply. */
-    private void leaveUnread(World world, WriteDecision decision) {
-        if (decision == WriteDecision.ASK_LATER && setting.keeps(Guard.DELETES_ONLY_WEIGHED)) {
-            return;
-        }
-        boolean closes = decision == WriteDecision.COMPLETE || decision == WriteDecision.FAIL;
-        evidence.leaveUnread(
-                world, closes && setting.keeps(Guard.HINTS_COME_BACK) ? world.events & EvidenceRule.HINTS : 0);
-        if (closes && EvidenceRule.isReturnMissed(world)) {
-            world.recordViolation(Violation.RETURN_MISSED);
-        }
-    }
-
-    /** Adds the business row and updates the balance. Counts stop at three to keep the states finite; two is already a violation. */
+    /** Updates the balance. The count stops at three to keep the states finite; two is already a violation. */
     static void book(Job job) {
-        job.businessRows = Math.min(3, job.businessRows + 1);
         job.booked = Math.min(3, job.booked + 1);
         job.reserved = 0;
     }

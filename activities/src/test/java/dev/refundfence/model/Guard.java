@@ -72,7 +72,7 @@ enum Guard {
     BOOKS_IN_ONE_TRANSACTION(
             Violation.BOOKED_WRONG,
             one(REPLAYS),
-            "`complete` writes the refund, the business row and the payment's balance in one transaction.",
+            "`complete` writes the refund, its outflow and the payment's balance in one transaction.",
             "The refund has succeeded but is missing from the books."),
     RESERVATION_HELD(
             Violation.UNRESERVED,
@@ -102,28 +102,17 @@ enum Guard {
     EVENTS_THROUGH_THE_FENCE(
             Violation.OLD_FENCE,
             one(REPLAYS, Fault.WEBHOOK),
-            "A webhook is only stored as evidence; it never closes a refund directly.",
+            "A webhook is stored as evidence and counted as an outflow; it never closes an open refund directly.",
             "A webhook closes a refund while a worker holds it."),
     HINT_IS_LOOKED_UP(
             Violation.BOOKED_WRONG,
             one(REPLAYS, Fault.HINT),
-            "A hint is never acted on until a look-up confirms it.",
+            "No refund is closed on a hint until a look-up confirms it.",
             "A false hint closes a refund that was never sent."),
-    HINTS_COME_BACK(
-            Violation.RETURN_MISSED,
-            one(REPLAYS, Fault.RETURN, Fault.HINT),
-            "When a holder closes a refund, every hint that contradicts the outcome becomes unread again.",
-            "The refund is returned while its success is being booked, and the return is never booked."),
-    HINTS_COME_BACK_AFTER_RESOLUTION(
-            Violation.RETURN_MISSED,
-            one(NO_LOOK_UP, Fault.HIDE, Fault.RETURN, Fault.HINT, Fault.OPERATOR)
-                    .withClaims(2),
-            "When an operator closes a refund, every hint that contradicts the outcome becomes unread again.",
-            "The refund is returned while the proposal waits. The hint agrees with `failed`, so it is never read."),
     EVERY_WRITE_APPLIES_EVIDENCE(
             Violation.STUCK,
             one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1),
-            "Cancellations and resolutions apply the evidence rule to unread evidence, like every other write.",
+            "Whatever closes a refund marks its evidence as read. Its outflows carry what is still in doubt.",
             "A cancelled refund keeps unread evidence that no claim will read."),
     EVIDENCE_REOPENS_REVIEW(
             Violation.STUCK,
@@ -135,11 +124,6 @@ enum Guard {
             one(REPLAYS, Fault.LOST_WAKE_UP).withClaims(1),
             "The sweep finds open refunds that are due or whose lease is over.",
             "A refund without a run waits for ever."),
-    UNREAD_IS_SWEPT(
-            Violation.STUCK,
-            one(REPLAYS, Fault.LOST_WAKE_UP, Fault.HINT).withClaims(1),
-            "The sweep finds closed refunds that are due or whose lease is over.",
-            "Evidence about a closed refund waits for ever."),
     STEPS_HAVE_A_TIME_LIMIT(
             Violation.STUCK,
             one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
@@ -150,11 +134,6 @@ enum Guard {
             one(REPLAYS, Fault.STUCK_WORKER).withClaims(1),
             "If a lease is still expired after the sweep's signal, the sweep terminates the run and starts another.",
             "A hung worker keeps its workflow task open and receives no signal."),
-    DELETES_ONLY_WEIGHED(
-            Violation.CONTRADICTED,
-            one(REPLAYS, Fault.RETURN, Fault.WEBHOOK, Fault.HINT).withClaims(2),
-            "Evidence stays unread until a write settles it; a write that only schedules another look-up deletes nothing.",
-            "The proof of a return is dropped because an older look-up did not show the return."),
     LOCK_THEN_READ(
             Violation.OVER_UNREAD,
             one(REPLAYS, Fault.WEBHOOK),
@@ -165,11 +144,6 @@ enum Guard {
             one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
             "A refusal closes the refund only if no other send can have been executed.",
             "One send is refused, another is executed, and the books say failed."),
-    DECLINED_IS_NOT_FAILED(
-            Violation.CLOSED_WRONG,
-            one(EXECUTES_FAILED_AGAIN, Fault.REFUSE).withClaims(4),
-            "After a success is booked, the refusal of another request changes nothing.",
-            "The late refusal of an old send reverses the booking of a refund that was paid."),
     EVERY_SEND_WAS_REFUSED(
             Violation.MONEY_TWICE,
             one(EXECUTES_FAILED_AGAIN, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
@@ -190,30 +164,25 @@ enum Guard {
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
             "The refund closes only if a look-up that began after that wait still says `Failed`.",
             "After the wait, the refund is closed on a stale reply."),
-    VERIFY_FENCE(
-            Violation.OLD_FENCE,
-            one(REPLAYS, Fault.HINT),
-            "A claim of a closed refund has the same lease and fence as any other.",
-            "A superseded holder ends its successor's look-up."),
-    CLOSED_IS_LOOKED_UP(
-            Violation.SENT_WHEN_CLOSED,
-            one(REPLAYS, Fault.HINT),
-            "A claim of a closed refund is always a look-up: a send begins only in `running`.",
-            "A hint makes a refund due whose `next_action` still says send."),
-    CLOSED_HAS_OWN_DECISIONS(
-            Violation.OVER_CAPTURED,
-            one(REPLAYS, Fault.HINT),
-            "A closed refund has its own decisions: agree, mark returned, alert, look up later.",
-            "The rules for open refunds book the same success again."),
+    LATE_EVIDENCE_COUNTS(
+            Violation.CONTRADICTED,
+            one(REPLAYS, Fault.RETURN, Fault.WEBHOOK),
+            "Evidence changes its outflow in every state of the refund. That returns a closed refund, or opens a case.",
+            "The money has come back, and the refund still says succeeded."),
+    NO_RELEASE_OVER_OUTFLOW(
+            Violation.RELEASED_OVER_PROOF,
+            one(REPLAYS, Fault.HIDE, Fault.PENDING, Fault.OPERATOR).withClaims(1),
+            "An operator cannot end a refund as unpaid, or send it again, while an outflow counts for it.",
+            "An operator finds nothing at the provider, and releases a refund that the provider has accepted."),
     FENCE_OF_THE_OPERATOR(
-            Violation.OVER_CAPTURED,
+            Violation.OLD_FENCE,
             one(REPLAYS, Fault.OPERATOR),
-            "An operator's resolution is fenced on the state and the attempt that the operator saw.",
-            "An operator confirms a success that a holder has booked meanwhile, and it is booked twice."),
+            "An operator's resolution is fenced on the state, the attempt and the evidence that the operator saw.",
+            "An operator decides on a refund that has changed since the page was read."),
     OPERATOR_WAITS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.OPERATOR),
-            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began.",
+            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that.",
             "An operator finds nothing at the provider, the request then arrives, and the books say failed."),
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,

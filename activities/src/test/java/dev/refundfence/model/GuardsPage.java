@@ -48,6 +48,7 @@ final class GuardsPage {
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
                 - Not modelled: a failover that loses a confirmed COMMIT, a wrong account, pauses, disputes, acceptance, forged messages,
                   an amount that differs from the order, and a listing that never ends.
+                - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](outflows.md)).
                 - A look-up finds a refund by its key, except in the model of two refunds of one payment.
                 - Durations are not counted. A lease, a Retry-After and the time in which a claim may begin its call are either running or over.
                   A backoff or a polling interval may end at any time.

@@ -2,7 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 
-/** The refund's row, its payment's row and its business rows. */
+/** The refund's row, its payment's row and its outflows. */
 final class Job {
     RefundState state = RefundState.READY;
     ClaimKind next = ClaimKind.SEND;
@@ -19,8 +19,9 @@ final class Job {
     int reserved = 1;
 
     int booked = 1;
-    int businessRows;
-    boolean alerted;
+    FirstOutflow first = FirstOutflow.NONE;
+    /** Whether the provider's second refund has an outflow, which is always confirmed. */
+    boolean second;
     /** Whether operators recorded a transfer in place of this refund. */
     boolean paidAnotherWay;
     /** Whether the booked id is the provider's second refund id. */
@@ -44,8 +45,8 @@ final class Job {
         keyAge = codec.bits(keyAge, 2);
         reserved = codec.bits(reserved, 1);
         booked = codec.bits(booked, 2);
-        businessRows = codec.bits(businessRows, 2);
-        alerted = codec.flag(alerted);
+        first = codec.constant(first, FirstOutflow.ALL);
+        second = codec.flag(second);
         paidAnotherWay = codec.flag(paidAnotherWay);
         bookedAnew = codec.flag(bookedAnew);
         claimOld = codec.flag(claimOld);
@@ -57,6 +58,23 @@ final class Job {
     /** The refunded amount in the payment's row: 0 or 1, unless a booking was made or reversed twice. */
     int refunded() {
         return booked - 1;
+    }
+
+    boolean hasCountingOutflow() {
+        return first.counts() || second;
+    }
+
+    /** Whether the booked refund has failed and the provider's second one has paid instead. */
+    boolean isBookingReplaced() {
+        return state == RefundState.SUCCEEDED && !bookedAnew && first == FirstOutflow.FAILED && second;
+    }
+
+    /** Whether it is closed and its confirmed outflows differ from what its caller heard. */
+    boolean isCase() {
+        boolean confirmed = first == FirstOutflow.CONFIRMED;
+        return state == RefundState.SUCCEEDED
+                ? (bookedAnew ? confirmed : second)
+                : state.isClosed() && (confirmed || second);
     }
 
     /** Whether a claim would be granted now. */

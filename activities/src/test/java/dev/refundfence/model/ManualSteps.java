@@ -17,9 +17,7 @@ final class ManualSteps {
 
     void offer(World world, Choices<World> choices) {
         cancel(world, choices);
-        boolean inReview = world.job.state == RefundState.MANUAL_REVIEW;
-        boolean mayLook = inReview || world.job.state == RefundState.FAILED || world.job.state == RefundState.RETURNED;
-        if (!world.operator.looked && mayLook && world.operator.acts < ACTS) {
+        if (!world.operator.looked && new ResolutionRules(setting, world).isOwed() && world.operator.acts < ACTS) {
             choices.fault(Fault.OPERATOR, () -> "an operator looks at the refund" + describeView(world), this::look);
         }
         if (world.operator.looked) {
@@ -41,12 +39,8 @@ final class ManualSteps {
     void cancelled(World world) {
         world.job.enter(RefundState.CANCELLED);
         world.job.reserved = 0;
-        leaveUnread(world, world.unread);
-    }
-
-    private void leaveUnread(World world, int left) {
         if (setting.keeps(Guard.EVERY_WRITE_APPLIES_EVIDENCE)) {
-            new EvidenceRule(setting).leaveUnread(world, left);
+            world.unread = 0;
         }
     }
 
@@ -65,6 +59,8 @@ final class ManualSteps {
         operator.acts++;
         operator.seen = world.job.state;
         operator.attempt = world.job.attempt;
+        operator.observations = Evidence.stored(world).size();
+        world.trace.add(World.OUTSIDE, () -> new Operation.Look(world.version()), () -> "seen");
         operator.afterMaxInFlight = world.job.maxInFlightOver
                 || !world.everSent()
                 || world.isRefusedForNow(setting)
@@ -74,124 +70,56 @@ final class ManualSteps {
         operator.sawNothing = shown != Refund.DONE && shown != Refund.PENDING;
         operator.misled = world.provider.hidden;
         operator.sawAnew = world.provider.anew;
-        operator.sawHint = Evidence.stored(world).has(Event.FAILURE_HINT);
     }
 
     /** Resolutions that the database would refuse change nothing, so they are not offered. */
     private void act(World world, Choices<World> choices) {
         choices.fault(Fault.OPERATOR, () -> "the operator leaves without acting", next -> next.operator.reset());
-        if (!fenceHolds(world)) {
-            return;
-        }
-        boolean review = world.operator.seen == RefundState.MANUAL_REVIEW;
-        boolean failed = world.operator.seen == RefundState.FAILED;
-        if (world.operator.sawMoney && (review || (failed && isProven(world)))) {
-            choices.fault(Fault.OPERATOR, () -> "the operator confirms: succeeded", this::confirmSucceeded);
-        } else if (!world.operator.sawMoney && review && mayRelease(world)) {
-            choices.fault(Fault.OPERATOR, () -> "the operator confirms: nothing moved", this::release);
-            if (world.openSends() == 0
-                    || world.isRefusedForNow(setting)
-                    || (setting.contract().mayResend && world.job.keyAge == 0)) {
-                choices.fault(
-                        Fault.OPERATOR,
-                        () -> "the operator orders: send again",
-                        next -> resume(next, Resolution.SEND_AGAIN));
-            }
-        }
-        if (review) {
-            choices.fault(
-                    Fault.OPERATOR,
-                    () -> "the operator orders: look up again",
-                    next -> resume(next, Resolution.LOOK_UP_AGAIN));
-        }
-        if (!world.job.paidAnotherWay && mayRelease(world) && !hasProvenSuccess(world) && !mayBePaying(world)) {
-            choices.fault(Fault.OPERATOR, () -> "the operator records: paid another way", this::payAnotherWay);
+        Operator operator = world.operator;
+        offer(world, Resolution.LOOK_UP_AGAIN, "orders: look up again", choices);
+        if (operator.sawMoney) {
+            offer(world, Resolution.CONFIRM_SUCCEEDED, "confirms: succeeded", choices);
+        } else if (operator.sawNothing && operator.afterMaxInFlight) {
+            offer(world, Resolution.CONFIRM_NOTHING_MOVED, "confirms: nothing moved", choices);
+            offer(world, Resolution.SEND_AGAIN, "orders: send again", choices);
+            offer(world, Resolution.PAID_ANOTHER_WAY, "records: paid another way", choices);
         }
     }
 
-    /** The store also allows it if a failure was proven after the success; the search does not know that order. */
-    private static boolean hasProvenSuccess(World world) {
-        Evidence all = Evidence.stored(world);
-        return world.job.state != RefundState.RETURNED && (all.succeededAnew() || all.succeededFirst());
+    private void offer(World world, Resolution resolution, String description, Choices<World> choices) {
+        Operator operator = world.operator;
+        var seen = new Operation.Version(operator.seen, operator.attempt, operator.observations, false);
+        var resolving = new Operation.Resolve(seen, resolution, operator.sawAnew);
+        if (new ResolutionRules(setting, world).refusal(resolving) == null) {
+            choices.fault(Fault.OPERATOR, () -> "the operator " + description, next -> submit(next, resolving));
+        }
     }
 
-    static boolean mayBePaying(World world) {
-        return world.job.state == RefundState.MANUAL_REVIEW
-                && Evidence.replies(world, CallOutcome.PENDING) != 0
-                && !Evidence.stored(world).failed();
-    }
-
-    /** Like a release, it is wrong if the provider hid the refund. */
-    private void payAnotherWay(World world) {
-        checkRelease(world);
-        world.operator.releasedMisled |= world.operator.misled && world.job.state == RefundState.MANUAL_REVIEW;
-        submit(world, Resolution.PAID_ANOTHER_WAY);
-    }
-
-    private boolean fenceHolds(World world) {
-        return isFenceTrue(world) || !setting.keeps(Guard.FENCE_OF_THE_OPERATOR);
-    }
-
-    private static boolean isFenceTrue(World world) {
-        return world.job.state == world.operator.seen && world.job.attempt == world.operator.attempt;
-    }
-
-    /** A failure rests on a proof, so an operator can overrule it only with a proof of success. */
-    private static boolean isProven(World world) {
-        Evidence all = Evidence.stored(world);
-        return world.operator.sawAnew ? all.succeededAnew() : all.succeededFirst() && !all.failed();
-    }
-
-    private boolean mayRelease(World world) {
-        boolean read = world.unread == 0 || !setting.keeps(Guard.NO_UNREAD_UNDER_RELEASE);
-        return world.operator.afterMaxInFlight && world.operator.sawNothing && read;
-    }
-
-    /** The operator confirms that nothing moved. If the provider hid the refund this is wrong, and later evidence raises an alert. */
-    private void release(World world) {
-        checkRelease(world);
-        world.operator.releasedMisled = world.operator.misled;
-        submit(world, Resolution.CONFIRM_NOTHING_MOVED);
-    }
-
-    /** Needs no wait, because the operator has seen the refund at the provider. */
-    private void confirmSucceeded(World world) {
-        if (!isFenceTrue(world)) {
+    private static void submit(World world, Operation.Resolve resolving) {
+        Resolution resolution = resolving.resolution();
+        if (!world.version().equals(resolving.version())) {
             world.recordViolation(Violation.OLD_FENCE);
         }
-        boolean sawHint = world.operator.sawHint;
-        submit(world, Resolution.CONFIRM_SUCCEEDED);
-        if (!sawHint && EvidenceRule.isReturnMissed(world)) {
-            world.recordViolation(Violation.RETURN_MISSED);
-        }
-    }
-
-    private void resume(World world, Resolution resolution) {
-        if (resolution == Resolution.SEND_AGAIN) {
+        if (resolution != Resolution.LOOK_UP_AGAIN && resolution != Resolution.CONFIRM_SUCCEEDED) {
             checkRelease(world);
-        } else if (!isFenceTrue(world)) {
-            world.recordViolation(Violation.OLD_FENCE);
+            // If the provider hid the refund, the release is wrong, and later evidence opens a case.
+            world.operator.releasedMisled |= world.operator.misled
+                    && resolution != Resolution.SEND_AGAIN
+                    && world.job.state == RefundState.MANUAL_REVIEW;
         }
-        submit(world, resolution);
-    }
-
-    private void submit(World world, Resolution resolution) {
-        Operation.Version look = new Operation.Version(world.operator.seen, world.operator.attempt);
-        Operation.Resolve resolving = new Operation.Resolve(look, resolution, world.operator.sawAnew);
         world.trace.add(World.OUTSIDE, () -> resolving, () -> "applied");
         apply(world, resolving);
         world.operator.reset();
     }
 
-    void apply(World world, Operation.Resolve resolving) {
+    static void apply(World world, Operation.Resolve resolving) {
         Job job = world.job;
-        // A worker may hold a claim to look up the failure that is overruled here.
-        world.endClaim(resolving.resolution().word());
         switch (resolving.resolution()) {
             case CONFIRM_SUCCEEDED -> {
                 job.enter(RefundState.SUCCEEDED);
                 job.bookedAnew = resolving.anew();
-                job.alerted = false;
+                job.second |= resolving.anew();
+                job.first = resolving.anew() ? job.first : FirstOutflow.CONFIRMED;
                 FencedWrite.book(job);
             }
             case CONFIRM_NOTHING_MOVED -> {
@@ -203,24 +131,23 @@ final class ManualSteps {
                 job.reserved = 0;
                 job.paidAnotherWay = true;
             }
-            case DISMISS -> throw new IllegalArgumentException("dismiss changes nothing that the model has");
             case LOOK_UP_AGAIN, SEND_AGAIN -> {
                 job.enter(RefundState.READY);
                 job.next = resolving.resolution() == Resolution.SEND_AGAIN ? ClaimKind.SEND : ClaimKind.RECONCILE;
                 job.retryAfter = false;
             }
+            default ->
+                throw new IllegalArgumentException(
+                        "the model has no " + resolving.resolution().word());
         }
-        boolean hintsComeBack = job.state.isClosed() && setting.keeps(Guard.HINTS_COME_BACK_AFTER_RESOLUTION);
-        leaveUnread(world, world.unread | (hintsComeBack ? world.events & EvidenceRule.HINTS : 0));
     }
 
     private static void checkRelease(World world) {
-        if (!isFenceTrue(world)) {
-            world.recordViolation(Violation.OLD_FENCE);
+        if (world.job.first == FirstOutflow.CONFIRMED || world.job.second) {
+            world.recordViolation(Violation.RELEASED_OVER_PROOF);
         }
         if (world.unread != 0) {
-            boolean proof = Evidence.of(world, world.unread).succeeded();
-            world.recordViolation(proof ? Violation.RELEASED_OVER_PROOF : Violation.OVER_UNREAD);
+            world.recordViolation(Violation.OVER_UNREAD);
         }
     }
 }

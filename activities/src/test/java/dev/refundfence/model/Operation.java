@@ -2,6 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.review.Resolution;
+import org.jspecify.annotations.Nullable;
 
 /** One database transaction with its arguments. Small numbers stand for the random claim ids. */
 public sealed interface Operation {
@@ -18,8 +19,16 @@ public sealed interface Operation {
     /** A holder's write with the decision that it takes. */
     record Write(Holder holder, WriteDecision decision) implements Operation {}
 
-    /** An operator's resolution of the version that the operator saw. {@code anew}: it names the provider's second refund. */
-    record Resolve(Version version, Resolution resolution, boolean anew) implements Operation {}
+    /** An operator reads the refund, which has this version. */
+    record Look(Version version) implements Operation {}
+
+    /**
+     * An operator's resolution.
+     *
+     * @param version of an earlier {@link Look}; null if the operator looks just before deciding
+     * @param anew whether it names the provider's second refund
+     */
+    record Resolve(@Nullable Version version, Resolution resolution, boolean anew) implements Operation {}
 
     /** A customer's cancellation. */
     record Cancel() implements Operation {}
@@ -33,8 +42,8 @@ public sealed interface Operation {
     /** A fence and the kind of its claim. */
     record Holder(int attempt, int claim, ClaimKind kind) {}
 
-    /** The state and attempt that an operator saw. */
-    record Version(RefundState state, int attempt) {}
+    /** Stands for the digest of what an operator saw. */
+    record Version(RefundState state, int attempt, int observations, boolean paidAnotherWay) {}
 
     /** The periods that can end. */
     enum Time {

@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 
 /**
  * Applies an operation to the model in any state, as the database may receive it: repeated, late, concurrent, or with a fence that was
@@ -56,6 +56,7 @@ final class OperationExecutor {
                 hold(world, wanted.holder());
                 write.commit(world, 0, wanted.decision());
             }
+            case Operation.Look look -> world.trace.add(0, () -> look, () -> "seen");
             case Operation.Resolve resolving -> resolve(world, resolving);
             case Operation.Cancel cancel -> cancel(world, cancel);
             case Operation.StoreEvent event -> environment.arrives(world, event.event());
@@ -69,45 +70,11 @@ final class OperationExecutor {
     }
 
     private void resolve(World world, Operation.Resolve resolving) {
-        String result = resultOf(world, resolving);
-        world.trace.add(0, () -> resolving, () -> result);
-        if (result.equals("applied")) {
-            manual.apply(world, resolving);
+        Obstacle obstacle = new ResolutionRules(setting, world).refusal(resolving);
+        world.trace.add(0, () -> resolving, () -> obstacle == null ? "applied" : obstacle.name());
+        if (obstacle == null) {
+            ManualSteps.apply(world, resolving);
         }
-    }
-
-    /** Checks in order: refusals that reloading the review fixes, those that waiting fixes, then permanent ones. */
-    private String resultOf(World world, Operation.Resolve resolving) {
-        Operation.Version seen = resolving.version();
-        boolean unchanged = world.job.state == seen.state() && world.job.attempt == seen.attempt();
-        boolean confirms = resolving.resolution() == Resolution.CONFIRM_SUCCEEDED;
-        boolean failed = world.job.state == RefundState.FAILED;
-        boolean pays = resolving.resolution() == Resolution.PAID_ANOTHER_WAY;
-        boolean open = pays ? isStillOwed(world) : world.job.state == RefundState.MANUAL_REVIEW || (failed && confirms);
-        boolean sends = resolving.resolution() == Resolution.SEND_AGAIN;
-        boolean releases = sends || pays || resolving.resolution() == Resolution.CONFIRM_NOTHING_MOVED;
-        boolean proven = resolving.anew() ? Evidence.stored(world).succeededAnew() : world.successIsNewest;
-        if (!unchanged || !open || (releases && world.unread != 0) || (failed && confirms && !proven)) {
-            return "review changed";
-        }
-        if (world.isRefusedForNow(setting)) {
-            return "applied";
-        }
-        if (releases && world.everSent() && !world.job.maxInFlightOver) {
-            return "too early";
-        }
-        boolean mayResend = setting.contract().mayResend && world.job.keyAge == 0;
-        return sends && world.openSends() > 0 && !mayResend ? "key too old" : "applied";
-    }
-
-    private static boolean isStillOwed(World world) {
-        boolean unpaid = switch (world.job.state) {
-            case MANUAL_REVIEW, FAILED ->
-                !world.successIsNewest && !Evidence.stored(world).succeededAnew();
-            case RETURNED -> true;
-            case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
-        };
-        return unpaid && !world.job.paidAnotherWay && !ManualSteps.mayBePaying(world);
     }
 
     private void cancel(World world, Operation.Cancel cancel) {

@@ -7,6 +7,7 @@ final class Operator {
     boolean looked;
     RefundState seen = RefundState.READY;
     int attempt;
+    int observations;
     /** Whether no request could still be in flight at the inspection. Otherwise a release is refused as too early. */
     boolean afterMaxInFlight;
     /** The provider showed the refund as done. */
@@ -18,8 +19,6 @@ final class Operator {
 
     /** The provider showed the refund under a second id. */
     boolean sawAnew;
-    /** A hint of failure was stored before the inspection, so what the provider showed is newer. */
-    boolean sawHint;
 
     int acts;
     /** The operator released the refund because the provider hid it. */
@@ -34,7 +33,7 @@ final class Operator {
         sawNothing = codec.flag(sawNothing);
         misled = codec.flag(misled);
         sawAnew = codec.flag(sawAnew);
-        sawHint = codec.flag(sawHint);
+        observations = codec.bits(observations, 4);
         acts = codec.bits(acts, 2);
         releasedMisled = codec.flag(releasedMisled);
     }
@@ -48,6 +47,6 @@ final class Operator {
         sawNothing = false;
         misled = false;
         sawAnew = false;
-        sawHint = false;
+        observations = 0;
     }
 }

@@ -2,7 +2,6 @@ package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.review.Resolution;
-import java.util.EnumSet;
 import java.util.Random;
 
 /** Generates random operations, mostly with fences that are stale, mixed from two claims or never issued. */
@@ -13,7 +12,7 @@ record RandomOperations(Random random, World world) {
     Operation any() {
         // Favour resolutions while the refund is in review.
         boolean inReview = world.job.state == RefundState.MANUAL_REVIEW;
-        return inReview && random.nextBoolean() ? resolving(RefundState.MANUAL_REVIEW) : anything();
+        return inReview && random.nextBoolean() ? resolving() : anything();
     }
 
     private Operation anything() {
@@ -21,28 +20,17 @@ record RandomOperations(Random random, World world) {
             case 0 -> new Operation.Begin(holder());
             case 1, 2 -> write(holder());
             case 3 -> new Operation.Cancel();
-            case 4 -> resolving(state());
+            case 4 -> resolving();
             default -> new Operation.Claim(world.freshClaimId());
         };
     }
 
-    private Operation resolving(RefundState seen) {
-        return new Operation.Resolve(
-                new Operation.Version(seen, likelyAttempt()),
-                one(EnumSet.complementOf(EnumSet.of(Resolution.DISMISS)).toArray(Resolution[]::new)),
-                false);
+    private Operation resolving() {
+        return new Operation.Resolve(null, one(ResolutionRules.MODELLED.toArray(Resolution[]::new)), false);
     }
 
     private Operation write(Operation.Holder holder) {
-        WriteDecision decision = holder.kind() == ClaimKind.VERIFY
-                ? one(WriteDecision.RETURN, WriteDecision.ALERT, WriteDecision.ASK_LATER, WriteDecision.GIVE_UP)
-                : one(
-                        WriteDecision.COMPLETE,
-                        WriteDecision.SEND_NEXT,
-                        WriteDecision.LOOK_UP_NEXT,
-                        WriteDecision.FAIL,
-                        WriteDecision.REVIEW);
-        return new Operation.Write(holder, decision);
+        return new Operation.Write(holder, one(WriteDecision.ALL));
     }
 
     private Operation.Holder holder() {
@@ -60,10 +48,6 @@ record RandomOperations(Random random, World world) {
 
     private int attempt() {
         return Math.max(0, world.job.attempt + 1 - random.nextInt(3));
-    }
-
-    private RefundState state() {
-        return random.nextBoolean() ? world.job.state : one(Worker.STATES);
     }
 
     @SafeVarargs

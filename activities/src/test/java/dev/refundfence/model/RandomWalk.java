@@ -143,9 +143,11 @@ final class RandomWalk {
         }
     }
 
-    /** Keeps an operation for later repetition. Passing time and storing an event are never repeated. */
+    /** Keeps an operation for later repetition. Passing time, storing an event and a look are never repeated. */
     private void remember(Operation operation) {
-        if (!(operation instanceof Operation.Pass) && !(operation instanceof Operation.StoreEvent)) {
+        if (!(operation instanceof Operation.Pass
+                || operation instanceof Operation.StoreEvent
+                || operation instanceof Operation.Look)) {
             past.add(operation);
         }
     }
@@ -205,6 +207,9 @@ final class RandomWalk {
     private boolean changes(Operation operation) {
         if (operation instanceof Operation.Claim claim && ClaimSteps.isGranted(world, claim.claim())) {
             return true;
+        }
+        if (operation instanceof Operation.Resolve resolving) {
+            return new ResolutionRules(setting, world).refusal(resolving) == null;
         }
         // Even a refused begin-call is recorded on the attempt.
         if (operation instanceof Operation.Begin begin

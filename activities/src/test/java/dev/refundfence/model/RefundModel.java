@@ -5,6 +5,7 @@ import dev.refundfence.refund.RefundState;
 
 /** Models one refund and every actor that can change it. */
 final class RefundModel implements Model<World> {
+    private final Contract contract;
     private final ClaimSteps claims;
     private final CallSteps calls;
     private final WriteSteps writes;
@@ -14,6 +15,7 @@ final class RefundModel implements Model<World> {
     private final SweepSteps sweep;
 
     RefundModel(Setting setting) {
+        contract = setting.contract();
         claims = new ClaimSteps(setting);
         calls = new CallSteps(setting);
         writes = new WriteSteps(setting);
@@ -68,7 +70,7 @@ final class RefundModel implements Model<World> {
     }
 
     /** The violation that the state itself shows, as opposed to one that a step recorded. */
-    private static Violation violationIn(World world) {
+    private Violation violationIn(World world) {
         Job job = world.job;
         if (world.provider.moved > 1) {
             return Violation.MONEY_TWICE;
@@ -91,27 +93,23 @@ final class RefundModel implements Model<World> {
         return world.openSends() > 0 && world.job.reserved == 0 ? Violation.UNRESERVED : Violation.NONE;
     }
 
-    /** The books must agree with the provider, except for a return whose evidence is unread or has raised an alert. */
-    private static Violation succeeded(World world) {
+    /** The books must agree with the provider. A failure that is not final waits for its outflow's look-up. */
+    private Violation succeeded(World world) {
+        Job job = world.job;
         boolean moved = world.provider.refund == Refund.DONE || world.provider.refund == Refund.RETURNED;
-        if (!moved || world.job.businessRows != 1 || world.job.refunded() != 1) {
+        if (!moved || job.refunded() != (job.isBookingReplaced() ? 0 : 1)) {
             return Violation.BOOKED_WRONG;
         }
-        return Evidence.read(world).failed() && !world.job.bookedAnew && !world.job.alerted
-                ? Violation.CONTRADICTED
-                : Violation.NONE;
+        boolean cameBack = Evidence.stored(world).failed() && !contract.executesFailedAgain && !job.second;
+        return cameBack ? Violation.CONTRADICTED : Violation.NONE;
     }
 
-    /** No money may have moved, unless the provider hid it from an operator or an alert is open. */
+    /** No money may have moved, unless the provider hid it from an operator. A proof of that must open a case. */
     private static Violation closedAsNotMoved(World world) {
-        boolean excused = world.operator.releasedMisled || world.job.alerted;
-        if (world.provider.moved > 0 && !excused) {
+        if (world.provider.moved > 0 && !world.operator.releasedMisled) {
             return Violation.CLOSED_WRONG;
         }
-        Evidence read = Evidence.read(world);
-        boolean contradicted = read.succeededAnew()
-                || (read.succeeded() && !Evidence.stored(world).failed());
-        return contradicted && !world.job.alerted ? Violation.CONTRADICTED : Violation.NONE;
+        return Evidence.stored(world).provesPaid() && !world.job.isCase() ? Violation.CONTRADICTED : Violation.NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.refundfence.model;
 
+import dev.refundfence.refund.Outflow.State;
 import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
  * A refund's rows in the database, reduced to what the model covers.
  *
  * @param refund its own row
- * @param books the payment's balance and the business rows
+ * @param books the payment's balance and the refund's outflows
  * @param unread one bit for each unread observation
  * @param claims all claims ever granted, oldest first
  */
@@ -18,8 +19,13 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
     public record Refund(
             RefundState state, ClaimKind next, int attempt, int claim, boolean sent, Due due, boolean notBefore) {}
 
-    /** Amounts in multiples of this refund. {@code rows}: the number of business rows. */
-    public record Books(int reserved, int refunded, int rows) {}
+    /**
+     * Amounts are multiples of this refund. An outflow without a row is reversed.
+     *
+     * @param first the outflow of the provider's first refund
+     * @param isCase whether the outflows of the closed refund differ from what its caller heard
+     */
+    public record Books(int reserved, int refunded, State first, State second, boolean isCase) {}
 
     /**
      * One attempt.
@@ -38,7 +44,12 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
         }
         return new Snapshot(
                 new Refund(job.state, job.next, job.attempt, job.claimId, world.everSent(), job.due, job.notBefore),
-                new Books(job.reserved, job.refunded(), job.businessRows),
+                new Books(
+                        job.reserved,
+                        job.refunded(),
+                        job.first.state,
+                        job.second ? State.CONFIRMED : State.REVERSED,
+                        job.isCase()),
                 world.unread,
                 List.copyOf(claims));
     }

@@ -54,11 +54,8 @@ record SweepSteps(Setting setting) {
         }
     }
 
-    /** Mirrors the queries of {@code OverdueRefunds}. A closed refund is found through its unread evidence. */
+    /** Mirrors the queries of {@code OverdueRefunds}. */
     private boolean finds(World world) {
-        boolean selected = world.job.state.isClosed()
-                ? world.unread != 0 && setting.keeps(Guard.UNREAD_IS_SWEPT)
-                : setting.keeps(Guard.OVERDUE_IS_SWEPT);
-        return selected && world.job.isClaimable();
+        return setting.keeps(Guard.OVERDUE_IS_SWEPT) && world.job.isClaimable();
     }
 }

@@ -23,9 +23,6 @@ final class World {
     final Operator operator = new Operator();
     int copies;
     SweepSteps.Run run = SweepSteps.Run.AWAKE;
-    /** Whether no failure of the first refund was stored after its success. Used by scripts only, so it is not packed. */
-    boolean successIsNewest;
-
     Violation violation = Violation.NONE;
     Trace trace = Trace.NONE;
 
@@ -60,7 +57,7 @@ final class World {
         code(codec);
         World copy = new World();
         copy.read(codec, codec.words().clone(), 0);
-        copy.successIsNewest = successIsNewest;
+
         for (int attempt = 1; attempt <= job.attempt; attempt++) {
             copy.rows[attempt].endedAs = rows[attempt].endedAs;
         }
@@ -166,9 +163,9 @@ final class World {
         return false;
     }
 
-    /** Notes the order in which proofs about the provider's first refund are stored. */
-    void noteProof(int bit) {
-        Evidence piece = Evidence.of(this, bit);
-        successIsNewest = piece.succeededFirst() || (successIsNewest && !piece.failed());
+    /** What a decision about the refund must repeat. */
+    Operation.Version version() {
+        return new Operation.Version(
+                job.state, job.attempt, Evidence.stored(this).size(), job.paidAnotherWay);
     }
 }

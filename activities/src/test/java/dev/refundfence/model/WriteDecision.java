@@ -6,14 +6,7 @@ public enum WriteDecision {
     SEND_NEXT("reschedule send", "rescheduled"),
     LOOK_UP_NEXT("reschedule reconcile", "rescheduled"),
     FAIL("fail", "failed"),
-    REVIEW("move to review", "review"),
-    // The rest are for closed refunds.
-    RETURN("mark returned", "returned"),
-    AGREE("the look-up agrees with the books", "refuted"),
-    ALERT("raise the alert succeeded_after_failed", "confirmed"),
-    PAID_TWICE("raise the alert paid_twice", "paid_twice"),
-    ASK_LATER("look up again later", "unconfirmed"),
-    GIVE_UP("raise the alert late_evidence_unconfirmed", "late_evidence_unconfirmed");
+    REVIEW("move to review", "review");
 
     static final WriteDecision[] ALL = values();
 

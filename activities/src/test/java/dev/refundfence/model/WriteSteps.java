@@ -59,7 +59,7 @@ final class WriteSteps {
     }
 
     /**
-     * Stores the call result in one transaction. The current holder's reply for an open refund is not marked unread, because the next write
+     * Stores the call result in one transaction. The current holder's reply is not marked unread, because the next write
      * evaluates it before any further send.
      */
     void stored(World world, int i) {
@@ -73,9 +73,12 @@ final class WriteSteps {
                 () -> row.result.isEvidence() ? "SEEN_BEFORE" : timing);
         if (row.result == CallOutcome.NONE && worker.outcome != CallOutcome.UNKNOWN) {
             row.result = worker.outcome;
-            world.noteProof(Evidence.bit(worker.attempt));
-            if (row.result.isEvidence() && (late || world.job.state.isClosed())) {
+            if (row.result.isEvidence() && late) {
                 evidence.arrived(world, Evidence.bit(worker.attempt));
+            }
+            // Until the holder's write, the reservation stands for its own success.
+            if (late || !Evidence.of(world, Evidence.bit(worker.attempt)).succeeded()) {
+                evidence.count(world, row.result, !late);
             }
         }
         worker.goesToWrite();
@@ -83,9 +86,9 @@ final class WriteSteps {
 
     private void offerDecisions(World world, int i, Choices<World> choices) {
         if (!write.applies(world, world.workers[i])) {
-            WriteDecision any =
-                    world.workers[i].kind == ClaimKind.VERIFY ? WriteDecision.GIVE_UP : WriteDecision.REVIEW;
-            choices.step(() -> choices.name(i) + " tries to write and is refused", next -> write.commit(next, i, any));
+            choices.step(
+                    () -> choices.name(i) + " tries to write and is refused",
+                    next -> write.commit(next, i, WriteDecision.REVIEW));
             return;
         }
         for (WriteDecision decision : decisions.possibleDecisions(world, world.workers[i])) {

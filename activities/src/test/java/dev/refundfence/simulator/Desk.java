@@ -3,7 +3,6 @@ package dev.refundfence.simulator;
 import static dev.refundfence.simulator.Product.PAYMENT;
 import static dev.refundfence.simulator.Product.PROVIDER;
 
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.SettlementLine;
@@ -12,8 +11,6 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Proposal;
@@ -21,26 +18,40 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
-/**
- * The product as operators reach it; see {@link Product}. Two rules live in the application, which this module cannot use, and are
- * repeated here: when a decision needs a second operator, and when a refund's page warns of other money.
- */
+/** The product as operators reach it; see {@link Product}. */
 final class Desk {
 
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    /** Something that the product lists for a person to decide. */
-    record Case(String key, String reason) {}
+    private static final Staff STAFF = new Staff(
+            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)),
+            Map.of("EUR", Truth.THRESHOLD, "ISK", Truth.THRESHOLD));
+
+    /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
+    record Case(String key, String reason, Long proposal) {}
 
     /** A refund's page, which may be out of date by now. {@code warns}: it shows other money that may have paid the debt. */
-    record Page(Request request, boolean warns, ExpectedVersion seen) {}
+    record Page(Request request, Standing standing) {
+
+        boolean warns() {
+            return standing.disputed()
+                    || !standing.suspects().isEmpty()
+                    || !standing.laterRefunds().isEmpty();
+        }
+    }
 
     enum Verb {
         BOOK,
@@ -48,13 +59,35 @@ final class Desk {
         TRANSFER,
         SEND_AGAIN,
         LOOK_AGAIN,
-        DISMISS
+        BOTH_OWED,
+        ALREADY_PAID,
+        CONFIRM,
+        DISMISS,
+        ACCEPT,
+        RECORD_TRANSFER
     }
 
-    /** A decision. Only a booking has an id and an amount. */
-    record Command(Verb verb, String id, long cents) {
+    /** A decision. Only a booking has an {@code id}. {@code number} is an amount in cents, or the id of an outflow or a case. */
+    record Command(Verb verb, String id, long number) {
+
         Command(Verb verb) {
             this(verb, null, 0);
+        }
+
+        String words() {
+            return switch (verb) {
+                case BOOK -> "book " + Truth.euros(number) + " as " + id;
+                case NOTHING_MOVED -> "nothing moved";
+                case TRANSFER -> "it is paid by a bank transfer";
+                case SEND_AGAIN -> "send it again";
+                case LOOK_AGAIN -> "look it up again";
+                case BOTH_OWED -> "both are owed";
+                case ALREADY_PAID -> "other money has paid it";
+                case CONFIRM -> "confirm " + id;
+                case DISMISS -> "dismiss " + Objects.requireNonNullElse(id, "its outflow");
+                case ACCEPT -> "accept the difference";
+                case RECORD_TRANSFER -> "record a transfer";
+            };
         }
     }
 
@@ -65,6 +98,8 @@ final class Desk {
         record Waits(long proposal) implements Answer {}
 
         record TooEarly(Duration retryAfter) implements Answer {}
+
+        record LookUpFirst() implements Answer {}
 
         record Refused() implements Answer {}
     }
@@ -87,7 +122,7 @@ final class Desk {
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
-        resolutions = new Resolutions(transactions, any -> product.gateway.contract());
+        resolutions = new Resolutions(transactions, any -> product.gateway.contract(), STAFF);
     }
 
     /** Without returns and holds, which are listed but say of no sum that it is in doubt. */
@@ -96,19 +131,19 @@ final class Desk {
                 .page(null, WorkList.Order.AGE, 0, 100).stream()
                         .filter(item -> !item.reason().equals(WorkList.RETURNED)
                                 && !item.reason().startsWith(WorkList.HELD))
-                        .map(item -> new Case(item.operationKey(), item.reason()))
+                        .map(item -> new Case(item.operationKey(), item.reason(), item.proposal()))
                         .toList();
     }
 
+    /** The page of a refund, or with null that of the payment. */
     Page open(Request request) {
-        RefundKey key = Product.key(request);
-        Payments.StoredPayment payment =
-                new Payments(transactions).find(key.scope(), PAYMENT).orElseThrow();
-        boolean warns = payment.outsideMinor() > 0
-                || new RefundQueries(transactions)
-                        .paidOrOpen(key.scope(), PAYMENT, 0, 100).stream()
-                                .anyMatch(other -> !other.operationKey().equals(request.key));
-        return new Page(request, warns, new Reviews(transactions).snapshot(key).seen());
+        return new Page(request, resolutions.standing(subject(request)));
+    }
+
+    private static Subject subject(Request request) {
+        return request == null
+                ? new Subject.OfPayment(Product.SHOP, PAYMENT)
+                : new Subject.OfRefund(Product.key(request));
     }
 
     /** The first operator's decision. */
@@ -120,36 +155,56 @@ final class Desk {
             case TRANSFER -> Resolution.PAID_ANOTHER_WAY;
             case SEND_AGAIN -> Resolution.SEND_AGAIN;
             case LOOK_AGAIN -> Resolution.LOOK_UP_AGAIN;
-            case DISMISS -> Resolution.DISMISS;
+            case BOTH_OWED -> Resolution.BOTH_OWED;
+            case ALREADY_PAID -> Resolution.ALREADY_PAID;
+            case CONFIRM -> Resolution.CONFIRM_OUTFLOW;
+            case DISMISS -> Resolution.DISMISS_OUTFLOW;
+            case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
+            case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
+        };
+        Proposal.Details details = switch (command.verb()) {
+            case BOOK, RECORD_TRANSFER -> Proposal.Details.booking(command.id(), command.number());
+            case ALREADY_PAID, CONFIRM, DISMISS -> Proposal.Details.ofOutflow(command.number());
+            case ACCEPT -> Proposal.Details.ofCase(command.number());
+            default -> Proposal.Details.NONE;
         };
         Proposal proposal = new Proposal(
-                page.seen(),
+                subject(page.request()),
+                page.standing().version(),
                 resolution,
+                details,
                 new Proposal.Grounds("the dashboard", "decision " + ++commands),
-                command.id() == null ? null : new Proposal.Moved(command.id(), command.cents()),
                 FIRST);
-        boolean needsTwo = switch (command.verb()) {
-            case LOOK_AGAIN -> false;
-            case SEND_AGAIN, TRANSFER -> true;
-            case BOOK, NOTHING_MOVED, DISMISS -> Math.max(page.request().cents, command.cents()) > Truth.THRESHOLD;
-        };
-        return switch (needsTwo ? resolutions.propose(proposal) : resolutions.applyAlone(proposal)) {
+        return switch (resolutions.propose(proposal, Resolutions.Manner.SINGLY)) {
             case ResolutionAnswer.Applied applied -> new Answer.Applied();
             case ResolutionAnswer.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
-            case ResolutionAnswer.TooEarly early -> new Answer.TooEarly(early.retryAfter());
+            case ResolutionAnswer.Refused early
+            when early.retryAfter() != null -> new Answer.TooEarly(early.retryAfter());
+            case ResolutionAnswer.Refused refused
+            when refused.obstacle() == ResolutionAnswer.Obstacle.LOOK_UP_FIRST -> new Answer.LookUpFirst();
             default -> new Answer.Refused();
         };
     }
 
     boolean approve(long proposal) {
         product.tick();
-        return resolutions.approve(proposal, SECOND) instanceof ResolutionAnswer.Applied;
+        String effect = new Reviews(transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(proposal, effect, SECOND, Resolutions.Manner.SINGLY)
+                instanceof ResolutionAnswer.Applied;
+    }
+
+    void reject(long proposal) {
+        product.tick();
+        resolutions.reject(proposal, "we take it from here", SECOND);
     }
 
     /** Approves or rejects a refund that is held for that. Returns whether it was. */
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
-        Approvals approvals = new Approvals(transactions, Product.LIMITS);
+        Approvals approvals = new Approvals(transactions, Product.LIMITS, STAFF);
         RefundKey key = Product.key(request);
         Approvals.Waiting waiting = approvals.waiting(key);
         return waiting != null
@@ -161,8 +216,10 @@ final class Desk {
 
     void setPause(boolean paused, String reason) {
         product.tick();
-        new ProviderControls(transactions)
-                .change(PROVIDER, new ProviderControl.Change(paused, null), new ProviderControl.By(FIRST, reason));
+        var controls = new ProviderControls(transactions);
+        var change =
+                new ProviderControl.Change(paused, null, controls.of(PROVIDER).changedAt());
+        controls.change(PROVIDER, change, new ProviderControl.By(FIRST, reason));
     }
 
     void upload(List<Line> file) {
@@ -173,15 +230,9 @@ final class Desk {
                 case PAID -> SettlementLine.Status.SUCCEEDED;
                 case FAILED -> SettlementLine.Status.FAILED;
                 case RETURNED -> SettlementLine.Status.RETURNED;
-                // The application's readers of reports pass over chargebacks.
-                case CHARGEBACK -> null;
+                case CHARGEBACK -> SettlementLine.Status.CHARGEBACK;
             };
-            if (status != null) {
-                lines.add(line(lines.size() + 1, line, status));
-            }
-        }
-        if (lines.isEmpty()) {
-            return;
+            lines.add(line(lines.size() + 1, line, status));
         }
         SettlementFiles files = new SettlementFiles(transactions);
         String hash = Sha256.hex("file " + ++commands);

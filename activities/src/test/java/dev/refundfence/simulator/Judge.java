@@ -108,15 +108,15 @@ final class Judge {
     }
 
     void decidedAlone(Request request, Command command) {
-        if (command.verb() == Verb.BOOK && truth.gone(payout -> payout.id.equals(command.id())) < command.cents()) {
+        if (command.verb() == Verb.BOOK && truth.gone(payout -> payout.id.equals(command.id())) < command.number()) {
             broken(
                     "M6 one operator books money that was never paid"
                             + (request.awaitsApproval() ? " or approved" : ""),
                     request.key + " as " + command.id());
         }
         long hidden = truth.gone(payout -> payout.way == Way.SENT && payout.request == request && payout.toldAt > 0)
-                - command.cents();
-        if (command.verb() != Verb.DISMISS && hidden > Truth.THRESHOLD) {
+                - command.number();
+        if (hidden > Truth.THRESHOLD) {
             broken("M6 one operator hides more than the threshold", euros(hidden) + " of " + request.key);
         }
     }
@@ -136,7 +136,10 @@ final class Judge {
         long taken = truth.requests(other -> other != request && !other.heard.isUnpaid()).stream()
                 .mapToLong(other -> other.cents)
                 .sum();
-        if (!truth.hasFault && request.acceptedAt == 0 && taken + request.cents <= Truth.CAPTURED) {
+        if (!truth.hasFault
+                && request.acceptedAt == 0
+                && !request.didNotFit
+                && taken + request.cents <= Truth.CAPTURED) {
             broken("M7 a refund that fits is refused for good", request.key + " after " + euros(taken));
         }
     }
@@ -157,6 +160,10 @@ final class Judge {
         compare("M5 after the cases are closed, ", books, cases);
     }
 
+    void miscounted(Object difference) {
+        broken("M4 the stored sums or cases are not those of a recount", difference.toString());
+    }
+
     void neverRests() {
         broken("M4 the workers never come to rest", "");
     }
@@ -164,7 +171,7 @@ final class Judge {
     private void compare(String rule, Books books, List<Case> cases) {
         for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
             String difference =
-                    cases.stream().anyMatch(open -> open.key().equals(request.key)) ? null : difference(request);
+                    cases.stream().anyMatch(open -> request.key.equals(open.key())) ? null : difference(request);
             if (difference != null) {
                 broken(rule + "a refund " + request.heard.words + ", but " + difference, request.key);
             }

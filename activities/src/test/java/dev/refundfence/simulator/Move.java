@@ -16,7 +16,7 @@ record Move(Kind kind, String how, int which) {
 
     private static final String EUROS = "30 30 30 30 25 25 70 100 100";
     private static final String DECISIONS =
-            "nothing_moved book book_dashboard book_mistyped transfer transfer send_again look_again dismiss";
+            "nothing_moved book book_dashboard book_mistyped transfer transfer send_again look_again both_owed both_owed already_paid";
 
     /** What can happen, how often, and in which ways. The first way is the plainest, and a repeated one is likelier. */
     enum Kind {
@@ -37,7 +37,7 @@ record Move(Kind kind, String how, int which) {
         DISPUTE(25, 5, EUROS),
         END_DISPUTE(60, 5, "lost won"),
         PARTIAL_CAPTURE(3, 4, ""),
-        WEBHOOKS(35, 3, "lost late late thin prompt"),
+        WEBHOOKS(35, 3, "lost late late thin totals prompt"),
         DELIVER(70, 5, "once twice forged"),
         // The workers, and time
         STALL(25, 4, "after_claim in_call before_write"),
@@ -53,7 +53,9 @@ record Move(Kind kind, String how, int which) {
         DECIDE(70, 40, DECISIONS),
         PROPOSE(40, 30, DECISIONS),
         APPROVE(70, 4, ""),
-        ALONE(50, 25, "nothing_moved nothing_moved book_invented book_too_little dismiss"),
+        ALONE(50, 25, "nothing_moved nothing_moved book_invented book_too_little book_dashboard dismiss"),
+        OVERRULE(30, 6, ""),
+        TRANSFER_ANYWAY(10, 10, ""),
         UPLOAD(30, 4, "true wrong_id says_paid says_paid says_returned wrong_amount invented");
 
         /** What may happen in a story without a fault. */

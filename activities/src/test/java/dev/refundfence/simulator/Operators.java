@@ -1,7 +1,8 @@
 package dev.refundfence.simulator;
 
-import static dev.refundfence.simulator.Truth.euros;
-
+import dev.refundfence.refund.CaseReason;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.simulator.Desk.Answer;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Page;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -117,6 +119,9 @@ final class Operators {
                 truth.say("  By then the decision is no longer possible.");
             }
         }
+        if (answer instanceof Answer.LookUpFirst) {
+            return isTaken(submit(desk.open(request), new Command(Verb.LOOK_AGAIN), true));
+        }
         return !answer.equals(REFUSED);
     }
 
@@ -126,6 +131,7 @@ final class Operators {
             case "book" -> book(own, "");
             case "book_mistyped" -> book(own, "x");
             case "book_dashboard" -> own.isEmpty() ? book(unbookedInDashboard(request), "") : null;
+            case "already_paid" -> alreadyPaid(desk.open(request));
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
@@ -158,9 +164,18 @@ final class Operators {
         Command command = switch (move.how()) {
             case "book_invented" -> new Command(Verb.BOOK, "re_invented", request.cents);
             case "book_too_little" -> own.isEmpty() ? null : new Command(Verb.BOOK, own.getFirst().id, 100);
+            case "book_dashboard" ->
+                book(truth.live(payout -> payout.way == Way.DASHBOARD && payout.request == null), "");
+            case "dismiss" ->
+                desk.open(request).standing().outflows().stream()
+                        .map(outflow -> new Command(Verb.DISMISS, null, outflow.id()))
+                        .findFirst()
+                        .orElse(null);
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
-        Answer answer = command == null ? REFUSED : desk.decide(desk.open(request), command);
+        Answer answer = command == null
+                ? REFUSED
+                : desk.decide(desk.open(command.verb() == Verb.DISMISS ? null : request), command);
         if (isTaken(answer)) {
             truth.fault("One operator, true or not, " + words(answer, request, command));
         }
@@ -171,30 +186,90 @@ final class Operators {
         return answer;
     }
 
-    /** Two operators who know the whole truth do what they can about each case. Returns whether they changed anything. */
+    /** Two operators who know the truth confirm or dismiss one outflow that the books have wrong or in doubt. */
+    boolean overrule(Move move) {
+        Page page = truth.hasFault ? desk.open(null) : null;
+        Command command = page == null || page.standing() == null ? null : move.pick(corrections(page));
+        return command != null && isTaken(submit(page, command, true));
+    }
+
+    /** An operator pays an unpaid refund by a transfer without asking the product, and records that afterwards. */
+    boolean transferAnyway(Move move) {
+        Request request = move.pick(onDesk());
+        if (request == null || !request.heard.isUnpaid() || truth.currencyMisstated) {
+            return false;
+        }
+        desk.decide(desk.open(null), new Command(Verb.RECORD_TRANSFER, null, request.cents));
+        truth.tell(truth.pay(Way.TRANSFER, request.debt, request.cents, Status.PAID));
+        return truth.fault("An operator has paid the debt of " + request.key + " by a transfer, and records that.");
+    }
+
+    /** Two operators who know the whole truth take one step on each case. Returns whether they changed anything. */
     boolean closeCases(List<Desk.Case> cases) {
         boolean any = false;
         for (Desk.Case open : cases) {
-            any |= close(truth.request(open.key()));
+            if (open.proposal() != null) {
+                desk.reject(open.proposal());
+                any = true;
+            }
         }
-        return any;
+        for (Command correction : corrections(desk.open(null))) {
+            any |= isTaken(submit(desk.open(null), correction, true));
+        }
+        if (!any) {
+            for (Desk.Case open : cases) {
+                any |= open.key() != null && close(truth.request(open.key()));
+            }
+        }
+        Page page = desk.open(null);
+        // They accept only what no decision can put right: money that has really left twice.
+        return any
+                || page.standing().cases().stream()
+                        .filter(open ->
+                                open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED)
+                        .anyMatch(open -> isTaken(submit(page, new Command(Verb.ACCEPT, null, open.id()), true)));
+    }
+
+    private List<Command> corrections(Page page) {
+        List<Command> commands = new ArrayList<>();
+        for (PaymentBooks.Entry outflow : page.standing().outflows()) {
+            boolean real = outflow.kind() == Outflow.Kind.TRANSFER
+                    || !payoutsOf(outflow).isEmpty();
+            if (outflow.inDoubt() || outflow.state() != (real ? Outflow.State.CONFIRMED : Outflow.State.REVERSED)) {
+                commands.add(new Command(real ? Verb.CONFIRM : Verb.DISMISS, outflow.reference(), outflow.id()));
+            }
+        }
+        return commands;
+    }
+
+    private List<Payout> payoutsOf(PaymentBooks.Entry outflow) {
+        return truth.live(payout -> payout.id.equals(outflow.reference()));
     }
 
     private boolean close(Request request) {
-        boolean transferred = !transfersFor(request).isEmpty();
-        List<Payout> own = truth.sentFor(request);
-        List<Command> commands = new ArrayList<>();
-        if (!own.isEmpty()) {
-            commands.add(book(own, ""));
-        }
-        if (transferred) {
-            commands.add(new Command(Verb.TRANSFER));
-        } else if (own.isEmpty()) {
-            commands.add(new Command(Verb.NOTHING_MOVED));
-        }
-        commands.add(new Command(Verb.DISMISS));
+        List<Payout> own = truth.live(payout -> payout.isRefund() && payout.request == request);
         Page page = desk.open(request);
-        return commands.stream().anyMatch(command -> isTaken(submit(page, command, true)));
+        Command command = !own.isEmpty()
+                ? book(own, "")
+                : !transfersFor(request).isEmpty()
+                        ? new Command(Verb.TRANSFER)
+                        : Objects.requireNonNullElse(alreadyPaid(page), new Command(Verb.NOTHING_MOVED));
+        Answer answer = submit(page, command, true);
+        return answer instanceof Answer.TooEarly
+                || isTaken(
+                        answer instanceof Answer.LookUpFirst
+                                ? submit(page, new Command(Verb.LOOK_AGAIN), true)
+                                : answer);
+    }
+
+    /** Names a suspect that has really paid the debt; null if there is none. */
+    private Command alreadyPaid(Page page) {
+        return page.standing().suspects().stream()
+                .filter(suspect -> suspect.state() == Outflow.State.CONFIRMED)
+                .filter(suspect -> payoutsOf(suspect).stream().anyMatch(payout -> payout.debt == page.request().debt))
+                .map(suspect -> new Command(Verb.ALREADY_PAID, null, suspect.id()))
+                .findFirst()
+                .orElse(null);
     }
 
     private boolean isHonest(Page page, Command command) {
@@ -207,7 +282,9 @@ final class Operators {
             case LOOK_AGAIN -> true;
             case NOTHING_MOVED -> nothingSent && noTransfer;
             case SEND_AGAIN, TRANSFER -> nothingSent && noTransfer && !findsDebtCovered(page);
-            case DISMISS -> noTransfer && nothingSent != (page.request().heard == Heard.SUCCEEDED);
+            case BOTH_OWED -> !findsDebtCovered(page);
+            case ALREADY_PAID -> nothingSent && noTransfer;
+            case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER -> false;
         };
     }
 
@@ -256,16 +333,24 @@ final class Operators {
         }
         proposals.remove(proposed);
         applied(proposed.request(), proposed.command());
-        return truth.say("A second operator approves that for " + proposed.request().key + ".");
+        return truth.say("A second operator approves that for " + name(proposed.request()) + ".");
     }
 
     private void applied(Request request, Command command) {
-        request.closedByHand |=
-                List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER).contains(command.verb());
+        if (request == null) {
+            truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
+            return;
+        }
+        request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
+                .contains(command.verb());
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {
             booked.request = request;
             truth.tell(booked);
         }
+    }
+
+    private static String name(Request request) {
+        return request == null ? "the payment" : request.key;
     }
 
     private static Command book(List<Payout> payouts, String typo) {
@@ -300,14 +385,7 @@ final class Operators {
     }
 
     private static String words(Answer answer, Request request, Command command) {
-        String what = switch (command.verb()) {
-            case BOOK -> "book " + euros(command.cents()) + " as " + command.id();
-            case NOTHING_MOVED -> "nothing moved";
-            case TRANSFER -> "it is paid by a bank transfer";
-            case SEND_AGAIN -> "send it again";
-            case LOOK_AGAIN -> "look it up again";
-            case DISMISS -> "dismiss the case";
-        };
-        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + request.key + ": " + what + ".";
+        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + name(request) + ": " + command.words()
+                + ".";
     }
 }

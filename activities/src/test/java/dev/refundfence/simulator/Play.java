@@ -67,7 +67,6 @@ final class Play {
     private String stallAt;
     private boolean stalled;
     private boolean dies;
-    private int calls;
     private boolean hasTimers;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
@@ -144,6 +143,8 @@ final class Play {
             case PROPOSE -> operators.decide(move, false);
             case APPROVE -> operators.approve(move);
             case ALONE -> operators.decideAlone(move);
+            case OVERRULE -> operators.overrule(move);
+            case TRANSFER_ANYWAY -> operators.transferAnyway(move);
             case UPLOAD -> uploads.upload(move);
         };
     }
@@ -174,7 +175,7 @@ final class Play {
     private void deliver(Webhook webhook) {
         String text = StripeApi.text(webhook);
         product.webhook(StripeApi.signed(text, StripeApi.WEBHOOK_SECRET), text);
-        if (!webhook.thin()) {
+        if (webhook.form() == Provider.Form.WHOLE) {
             provider.received(webhook.about());
         }
     }
@@ -218,7 +219,6 @@ final class Play {
 
     private boolean replyArrives() {
         Reply reply = stage.api.takeReply();
-        calls++;
         reached("in_call");
         if (reply != null) {
             reply.shown().forEach(provider::received);
@@ -235,9 +235,9 @@ final class Play {
             }
             boolean worked = false;
             try {
-                product.lookUpOutside();
+                boolean hints = product.lookUpOutflows();
                 List<Product.Due> timers = product.timers();
-                hasTimers = !timers.isEmpty();
+                hasTimers = hints || !timers.isEmpty();
                 for (Product.Due due : timers) {
                     worked |= !due.at().isAfter(truth.now) && product.work(truth.request(due.key()), this::reached);
                 }
@@ -293,7 +293,7 @@ final class Play {
         }
         truth.say("Two operators who know the truth take the cases: " + cases + ".");
         boolean changed = true;
-        for (int round = 0; round < 6 && changed && !cases.isEmpty(); round++) {
+        for (int round = 0; round < 12 && changed && !cases.isEmpty(); round++) {
             changed = operators.closeCases(cases);
             rest();
             cases = casesAtRest();
@@ -318,17 +318,15 @@ final class Play {
         }
     }
 
-    // Look-ups of outside refunds show no timer, so whole days pass until one of them has no call.
+    // A day passes first, because a pending outflow that no open refund polls shows no timer.
     private List<Desk.Case> casesAtRest() {
-        for (int day = 0, before = -1; day < 3 && before != calls; day++) {
-            before = calls;
-            provider.passTimeUntil(truth.now.plus(A_DAY));
-            if (truth.hasFault) {
-                product.sweep();
-            }
-            rest();
+        provider.passTimeUntil(truth.now.plus(A_DAY));
+        if (truth.hasFault) {
+            product.sweep();
         }
+        rest();
         shop.listen();
+        product.audit().forEach(judge::miscounted);
         return desk.cases();
     }
 }

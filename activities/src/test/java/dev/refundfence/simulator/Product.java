@@ -1,10 +1,11 @@
 package dev.refundfence.simulator;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.refundfence.activity.OutsideCalls;
+import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.WithoutTemporal;
 import dev.refundfence.provider.ProviderGateway;
@@ -30,13 +31,14 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OrphanMatcher;
-import dev.refundfence.store.inbox.OutsideLookUps;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.payment.Payments;
@@ -53,6 +55,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jooq.Record2;
+import org.jooq.Result;
+import org.jooq.impl.DSL;
 
 /**
  * The product as callers, providers and Temporal reach it. This class and {@link Desk} are the only ones that know the store.
@@ -99,7 +104,7 @@ class Product {
     private final Claims claims;
     private final ProviderCall call;
     private final FencedWrites writes;
-    private final OutsideCalls outside;
+    private final OutflowCalls outside;
 
     /** {@code replyArrives} is asked after each request to the provider. It may stall the worker, or throw. */
     Product(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
@@ -115,7 +120,7 @@ class Product {
         FencedCalls calls = new FencedCalls(transactions, any -> story.contract(), any -> Stage.ACCOUNT, BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> story.contract());
-        outside = new OutsideCalls(new OutsideLookUps(transactions, LEASE), providers, any -> true, key -> {});
+        outside = new OutflowCalls(new OutflowLookUps(transactions, LEASE), inbox, providers, any -> true, key -> {});
     }
 
     // A proxy, so that a new kind of call crosses the same network.
@@ -211,11 +216,11 @@ class Product {
 
     void webhook(Map<String, List<String>> headers, String body) {
         tick();
-        var source = new EvidenceInbox.EvidenceSource(
-                PROVIDER, Stage.ACCOUNT, gateway.contract().terms().webhookIsProof());
+        var source = new EvidenceInbox.EvidenceSource(PROVIDER, Stage.ACCOUNT, gateway.contract());
         switch (WEBHOOKS.read(headers, body.getBytes(UTF_8))) {
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
+            case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
             case WebhookMessage.Forged forged -> {}
             case WebhookMessage.Ignored ignored -> {}
         }
@@ -256,9 +261,28 @@ class Product {
         WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
     }
 
-    /** The background work that follows a hint at once. */
-    void lookUpOutside() {
-        outside.lookUpDue(PROVIDER);
+    /** The background work that follows a hint at once. Returns whether a hint is left that is no case yet. */
+    boolean lookUpOutflows() {
+        Result<Record2<Instant, Boolean>> planned = plannedLookUps();
+        if (planned.stream().anyMatch(row -> !row.value1().isAfter(truth.now))) {
+            outside.lookUpDue(PROVIDER);
+            planned = plannedLookUps();
+        }
+        return planned.stream().anyMatch(Record2::value2);
+    }
+
+    private Result<Record2<Instant, Boolean>> plannedLookUps() {
+        return transactions.read(sql -> sql.select(
+                        OUTFLOWS.NEXT_LOOK_UP_AT,
+                        DSL.field(OUTFLOWS.HINT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse())))
+                .from(OUTFLOWS)
+                .where(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull())
+                .fetch());
+    }
+
+    /** How the stored sums and cases differ from those of a recount. */
+    List<BookAudit.BookDifference> audit() {
+        return new BookAudit(transactions).differences();
     }
 
     /** The background work that is done from time to time. */

@@ -26,7 +26,15 @@ final class Provider {
     /** A payout as it was at some moment. {@code reference} is null unless the product sent it. */
     record Shown(Payout payout, Status status, String reference) {}
 
-    record Webhook(int number, Shown about, boolean thin, Instant at) {}
+    enum Form {
+        WHOLE,
+        /** It names only the refund. */
+        THIN,
+        /** It has only the payment's refunded total. */
+        TOTAL
+    }
+
+    record Webhook(int number, Shown about, Form form, long refundedCents, Instant at) {}
 
     private record Kept(Reply reply, Instant since) {}
 
@@ -285,7 +293,13 @@ final class Provider {
         boolean thin = webhookMode.equals("thin")
                 && !isDispute
                 && !contract.lookup().ways().isEmpty();
-        Webhook webhook = new Webhook(++webhooks, show(payout), thin, truth.now);
+        boolean total = webhookMode.equals("totals") && isStripe && payout.isRefund() && status != Status.FAILED;
+        Webhook webhook = new Webhook(
+                ++webhooks,
+                show(payout),
+                total ? Form.TOTAL : thin ? Form.THIN : Form.WHOLE,
+                refunded() + released(),
+                truth.now);
         // No file shows that a dispute was won, so that webhook is only ever late.
         if (webhookMode.equals("late") || (webhookMode.equals("lost") && isDispute && status == Status.FAILED)) {
             late.add(webhook);

@@ -89,6 +89,11 @@ final class Shop {
             request.acceptedAt = truth.lines.size();
             return true;
         }
+        request.didNotFit |= truth.requests(other -> !other.heard.isUnpaid() && !other.awaitsApproval()).stream()
+                                .mapToLong(other -> other.cents)
+                                .sum()
+                        + request.cents
+                > Truth.CAPTURED;
         truth.say("  It is refused" + (answer == Acceptance.REFUSED ? "." : " for the daily limit."));
         if (answer == Acceptance.OVER_DAILY_LIMIT) {
             judge.overDailyLimit(request);

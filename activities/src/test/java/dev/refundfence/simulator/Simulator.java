@@ -55,27 +55,13 @@ final class Simulator implements AutoCloseable {
                 .play();
     }
 
-    /**
-     * The violation in this story that no known fault explains, shrunk; null if there is none. A fault explains a violation only
-     * if the story is in order without the fault's cause. So a known fault does not hide another one behind it.
-     */
-    Result unexplained(Result result, List<KnownFault> known) {
-        if (result.violation() == null) {
-            return null;
-        }
-        for (KnownFault fault : known) {
-            if (fault.matches(result)) {
-                return unexplained(play(fault.withoutCause(result.story())), known);
-            }
-        }
-        return shrink(
-                result,
-                smaller -> smaller.symptom().equals(result.symptom())
-                        && known.stream().noneMatch(fault -> fault.matches(smaller)));
+    /** A shortest story with the same symptom. */
+    Result shrink(Result failure) {
+        return shrink(failure, smaller -> smaller.symptom().equals(failure.symptom()));
     }
 
     /** A story that still {@code fails}, and from which no move or pair of moves can be taken and none made plainer. */
-    Result shrink(Result failure, Predicate<Result> fails) {
+    private Result shrink(Result failure, Predicate<Result> fails) {
         for (Story smaller : smaller(failure.story())) {
             Result result = play(smaller);
             if (fails.test(result)) {

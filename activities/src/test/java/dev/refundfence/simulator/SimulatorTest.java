@@ -8,6 +8,9 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.simulator.Play.Result;
 import dev.refundfence.store.Together;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +28,23 @@ class SimulatorTest {
     private static final Story STALLED_FOR_DAYS = Story.parse("stripe,stall:after_claim,ask:30,wait:2d");
 
     @Test
-    void each_known_fault_still_occurs() {
-        try (Simulator simulator = new Simulator(Product::new)) {
-            assertThat(KnownFault.ALL).allSatisfy(fault -> {
-                Result result = simulator.play(fault.story());
-                assertThat(fault.matches(result))
-                        .withFailMessage("if this is fixed, strike it from known-faults.txt: %s%n%s", fault, result)
-                        .isTrue();
-            });
+    void stories_that_once_lost_money_are_in_order() throws IOException {
+        try (Simulator simulator = new Simulator(Product::new);
+                InputStream file = SimulatorTest.class.getResourceAsStream("stories.txt")) {
+            List<Result> results = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> simulator.play(Story.parse(line)))
+                    .toList();
+            assertThat(results)
+                    .hasSizeGreaterThan(20)
+                    .filteredOn(result -> result.violation() != null)
+                    .isEmpty();
         }
     }
 
     @Test
-    void random_stories_show_no_other_fault() {
+    void random_stories_break_no_invariant() {
         search(0, 100, 1);
     }
 
@@ -63,7 +70,7 @@ class SimulatorTest {
 
             assertThat(again.story()).isEqualTo(first.story());
             assertThat(again.violation()).isEqualTo(first.violation());
-            assertThat(simulator.unexplained(again, KnownFault.ALL)).isNull();
+            assertThat(again.violation()).isNull();
         }
     }
 
@@ -75,23 +82,10 @@ class SimulatorTest {
         try (Simulator simulator = new Simulator(SimulatorTest::sendingUnfenced)) {
             Result result = simulator.play(
                     Story.parse("stripe,webhooks:late,stall:after_claim,ask:30,wait:10m,upload:true,wait:2d"));
-            Result shortest = simulator.unexplained(result, KnownFault.ALL);
+            Result shortest = simulator.shrink(result);
 
             assertThat(shortest.symptom()).isEqualTo("M1 a key is paid twice");
             assertThat(shortest.story()).isEqualTo(STALLED_FOR_DAYS);
-        }
-    }
-
-    @Test
-    void a_known_fault_does_not_hide_another_with_the_same_symptom() {
-        Story story = Story.parse(
-                "replays_every_answer,dashboard:25@2,ask:30,return@1,propose:transfer,ask:100@1,approve_request");
-        try (Simulator simulator = new Simulator(SimulatorTest::deafToWebhooksOfTheDashboard)) {
-            Result result = simulator.play(story);
-
-            assertThat(KnownFault.ALL).anyMatch(fault -> fault.matches(result));
-            assertThat(simulator.unexplained(result, KnownFault.ALL).symptom())
-                    .isEqualTo("M2 a send begins that exceeds the captured amount");
         }
     }
 
@@ -117,23 +111,9 @@ class SimulatorTest {
         };
     }
 
-    private static Product deafToWebhooksOfTheDashboard(
-            Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
-        return new Product(stage, story, truth, replyArrives) {
-            @Override
-            void webhook(Map<String, List<String>> headers, String body) {
-                if (body.contains("metadata")) {
-                    super.webhook(headers, body);
-                }
-            }
-        };
-    }
-
-    /** Fails with a shortest story for each symptom that no known fault explains, and prints how often each known one occurred. */
+    /** Fails with a shortest story for each symptom. */
     private static void search(long from, int count, int threads) {
-        List<KnownFault> known = Boolean.getBoolean("simulator.all") ? List.of() : KnownFault.ALL;
-        Map<String, String> unexplained = new ConcurrentSkipListMap<>();
-        Map<String, Integer> tally = new ConcurrentSkipListMap<>();
+        Map<String, String> violations = new ConcurrentSkipListMap<>();
         AtomicLong next = new AtomicLong(from);
         System.out.println("-Dsimulator.from=" + from + " -Dsimulator.count=" + count);
         long started = System.nanoTime();
@@ -141,27 +121,21 @@ class SimulatorTest {
             try (Simulator simulator = new Simulator(Product::new)) {
                 for (long seed = next.getAndIncrement(); seed < from + count; seed = next.getAndIncrement()) {
                     Result result = simulator.play(seed);
-                    String name = known.stream()
-                            .filter(fault -> fault.matches(result))
-                            .map(KnownFault::name)
-                            .findFirst()
-                            .orElse(result.symptom());
-                    if (tally.merge(name, 1, Integer::sum) == 1) {
-                        System.out.println("seed " + seed + " is the first with: " + name);
+                    if (result.violation() != null && violations.putIfAbsent(result.symptom(), "") == null) {
+                        String shortest = "seed " + seed + ": " + simulator.shrink(result);
+                        System.out.println(shortest);
+                        violations.put(result.symptom(), shortest);
                     }
-                    Result other = unexplained.containsKey(name) ? null : simulator.unexplained(result, known);
-                    if (other != null) {
-                        unexplained.putIfAbsent(other.symptom(), "seed " + seed + ": " + other);
+                    if ((seed - from + 1) % 1_000 == 0) {
+                        System.out.printf("%d stories, %d symptoms%n", seed - from + 1, violations.size());
                     }
                 }
             }
             return count;
         }));
-        tally.forEach((name, times) -> System.out.println(times + " times " + name));
         System.out.printf("%d stories, %.1f a second%n", count, count * 1e9 / (System.nanoTime() - started));
-
-        assertThat(unexplained)
-                .withFailMessage(String.join("\n\n", unexplained.values()).replace("%", "%%"))
+        assertThat(violations)
+                .withFailMessage(String.join("\n\n", violations.values()).replace("%", "%%"))
                 .isEmpty();
     }
 }

@@ -159,7 +159,18 @@ final class StripeApi implements AutoCloseable {
         ObjectNode event = object().put("id", "evt_" + webhook.number())
                 .put("type", payout.way == Way.DISPUTE ? "charge.dispute.updated" : "refund.updated")
                 .put("created", webhook.at().getEpochSecond());
-        if (webhook.thin()) {
+        if (webhook.form() == Provider.Form.TOTAL) {
+            event.put("type", "charge.refunded")
+                    .putObject("data")
+                    .putObject("object")
+                    .put("object", "charge")
+                    .put("id", CHARGE)
+                    .put("payment_intent", INTENT)
+                    .put("currency", "eur")
+                    .put("amount", Truth.CAPTURED)
+                    .put("amount_captured", Truth.CAPTURED)
+                    .put("amount_refunded", webhook.refundedCents());
+        } else if (webhook.form() == Provider.Form.THIN) {
             event.putObject("related_object").put("id", payout.id);
         } else {
             event.putObject("data").set("object", json(webhook.about()));

@@ -73,6 +73,9 @@ final class Truth {
 
         boolean approved;
 
+        /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
+        boolean didNotFit;
+
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;
         /** Whether operators have said that nothing moved, or have booked something in its place. */

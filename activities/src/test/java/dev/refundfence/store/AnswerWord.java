@@ -4,6 +4,7 @@ import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.Locale;
 
 /** Converts any result of the store to a code, such as {@code already_applied}. */
@@ -15,6 +16,7 @@ public final class AnswerWord {
             case ClaimAnswer claim -> claim.result().word();
             case WriteAnswer write -> write.result().word();
             case BeginAnswer.Refused refused -> refused.reason().word();
+            case ResolutionAnswer.Applied applied when applied.before() -> "already_applied";
             case FencedCalls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
             default ->
                 answer.getClass()

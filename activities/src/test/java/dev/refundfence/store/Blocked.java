@@ -61,7 +61,8 @@ public final class Blocked {
     // by then, and it cannot leave the list while another session holds the row.
     private static boolean isSomebodyWaiting(DSLContext sql) {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
-                + " WHERE id <> CONNECTION_ID() AND (info LIKE '%for update%' OR info LIKE 'update %')";
+                + " WHERE id <> CONNECTION_ID() AND (info LIKE '%for update%' OR info LIKE 'update %'"
+                + " OR info LIKE 'insert into %provider_controls%')";
         return sql.fetchSingle(waiting).get(0, Long.class) > 0;
     }
 }

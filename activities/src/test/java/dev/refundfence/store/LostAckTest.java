@@ -1,5 +1,6 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
@@ -94,6 +95,9 @@ class LostAckTest {
                 job.getFirstSentAt() != null,
                 payment.getReservedMinor(),
                 payment.getRefundedMinor(),
+                payment.getOutsideMinor(),
+                store.rows.openCases(job.getPaymentId()),
+                store.rows.count(OUTFLOWS, id),
                 store.rows.causes(id),
                 store.rows.events(id),
                 store.rows.unread(id).size(),

@@ -3,7 +3,6 @@ package dev.refundfence.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -20,7 +19,9 @@ import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.ResolutionsTest;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -46,9 +47,8 @@ enum Operation {
     APPROVE("applied", "already_applied"),
     APPLY_ALONE("applied", "already_applied"),
     REOPEN("matched", "seen_before"),
-    VERIFY("claimed", "claimed"),
-    BEGIN_VERIFY("begun", "already_begun"),
-    END_VERIFY("applied", "already_applied");
+    RETURN("matched", "seen_before"),
+    PAID_AFTER_FAILURE("matched", "seen_before");
 
     /**
      * An operation that is ready to run, any number of times and on any store over the same tables.
@@ -86,11 +86,10 @@ enum Operation {
             case CANCEL -> cancel(store);
             case PROPOSE -> propose(store);
             case APPROVE -> approve(store);
-            case APPLY_ALONE -> applyAlone(store);
-            case REOPEN -> reopen(store);
-            case VERIFY -> verify(store);
-            case BEGIN_VERIFY -> beginVerify(store);
-            case END_VERIFY -> endVerify(store);
+            case APPLY_ALONE -> proposal(store, Resolution.LOOK_UP_AGAIN);
+            case REOPEN -> success(store, store.inReview().jobId(), false);
+            case RETURN -> returned(store);
+            case PAID_AFTER_FAILURE -> success(store, store.closedAsFailed().jobId(), true);
         };
     }
 
@@ -167,58 +166,42 @@ enum Operation {
     }
 
     private static Question propose(StoreFixture store) {
-        ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
-        return new Question(review.jobId(), asked -> asked.resolutions.propose(proposal));
+        return proposal(store, Resolution.SEND_AGAIN);
     }
 
     private static Question approve(StoreFixture store) {
-        ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED);
-        long id = ((ResolutionAnswer.AwaitingApproval) store.resolutions.propose(proposal)).id();
-        return new Question(review.jobId(), asked -> asked.resolutions.approve(id, "bob"));
+        Question proposal = propose(store);
+        long id = ((ResolutionAnswer.AwaitingApproval) proposal.ask().apply(store)).id();
+        String effect = new Reviews(store.transactions)
+                .proposals(List.of(id))
+                .getFirst()
+                .effect();
+        return new Question(
+                proposal.jobId(), asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.Manner.SINGLY));
     }
 
-    private static Question applyAlone(StoreFixture store) {
-        ExpectedVersion review = store.inReview();
-        Proposal proposal = ResolutionsTest.proposal(review, Resolution.LOOK_UP_AGAIN);
-        return new Question(review.jobId(), asked -> asked.resolutions.applyAlone(proposal));
-    }
-
-    private static Question reopen(StoreFixture store) {
+    private static Question proposal(StoreFixture store, Resolution resolution) {
         long job = store.inReview().jobId();
+        Proposal proposal = store.proposal(job, resolution, Proposal.Details.NONE);
+        return new Question(job, asked -> asked.resolutions.propose(proposal, Resolutions.Manner.SINGLY));
+    }
+
+    private static Question returned(StoreFixture store) {
+        long job = store.closedAsSucceeded().jobId();
+        return webhook(store, job, new ProviderOutcome.Failed("pr-" + job, "account_closed"), true);
+    }
+
+    private static Question success(StoreFixture store, long job, boolean proof) {
+        return webhook(store, job, new Succeeded("pr-" + job), proof);
+    }
+
+    private static Question webhook(StoreFixture store, long job, ProviderOutcome says, boolean proof) {
         ProviderEvent event = new ProviderEvent(
                 "event-" + job,
                 new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
-                order -> new Succeeded("pr-" + job),
+                order -> says,
                 new CallResult.Reply("OK", null, "{}"));
-        EvidenceInbox.EvidenceSource teller =
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-        return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(teller, event));
-    }
-
-    /** A booked refund of which an event says that its money came back. */
-    private static ExpectedVersion doubted(StoreFixture store) {
-        ExpectedVersion success = store.closedAsSucceeded();
-        store.evidenceArrived(
-                success.jobId(), new ProviderOutcome.Failed("pr-" + success.jobId(), "account_closed"), false);
-        return success;
-    }
-
-    private static Question verify(StoreFixture store) {
-        return claimOf(store, doubted(store).jobId());
-    }
-
-    private static Question beginVerify(StoreFixture store) {
-        Fence fence = store.claimed(doubted(store).jobId());
-        return new Question(fence.jobId(), asked -> asked.begin(fence, NextAction.RECONCILE));
-    }
-
-    private static Question endVerify(StoreFixture store) {
-        Fence fence = store.claimed(doubted(store).jobId());
-        store.begin(fence, NextAction.RECONCILE);
-        store.answered(
-                fence, NextAction.RECONCILE, new ProviderOutcome.Failed("pr-" + fence.jobId(), "account_closed"));
-        return new Question(fence.jobId(), asked -> asked.writes.write(fence));
+        var source = new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
+        return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));
     }
 }

@@ -1,6 +1,8 @@
 package dev.refundfence.store;
 
+import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -9,6 +11,7 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -158,6 +161,32 @@ public final class Rows {
                 .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId))
                 .orderBy(UNREAD_EVIDENCE.OBSERVATION_ID)
                 .fetch(UNREAD_EVIDENCE.OBSERVATION_ID));
+    }
+
+    /** The provider's refund of that id, which must have been reported. */
+    public OutflowsRecord outflow(String reference) {
+        return transactions.read(sql -> sql.fetchSingle(OUTFLOWS, OUTFLOWS.REFERENCE.eq(reference)));
+    }
+
+    /** How many outflows this refund is booked as. */
+    public int bookings(long jobId) {
+        return transactions.read(
+                sql -> sql.fetchCount(OUTFLOWS, OUTFLOWS.JOB_ID.eq(jobId), OUTFLOWS.BOOKED_AT.isNotNull()));
+    }
+
+    /** The reasons of the payment's open cases, oldest first. */
+    public List<String> openCases(String paymentId) {
+        return transactions.read(sql -> sql.select(CASES.REASON)
+                .from(CASES)
+                .where(CASES.PAYMENT_ID.eq(paymentId), CASES.ACCEPTED.isFalse())
+                .orderBy(CASES.ID)
+                .fetch(CASES.REASON));
+    }
+
+    /** Makes the hints about the payment's outflows older; {@code time}: as in INTERVAL. */
+    public void hintsAge(String paymentId, String time) {
+        execute("UPDATE outflows SET hinted_at = hinted_at - INTERVAL " + time
+                + ", first_denied_at = first_denied_at - INTERVAL " + time + " WHERE payment_id = '" + paymentId + "'");
     }
 
     public void isDue(long jobId) {

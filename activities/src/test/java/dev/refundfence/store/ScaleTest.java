@@ -16,6 +16,7 @@ import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.OverdueRefunds;
@@ -46,7 +47,13 @@ class ScaleTest {
     private static final Pattern QUESTION = Pattern.compile("(?i)^(SELECT|UPDATE|DELETE|INSERT)\\b.*", Pattern.DOTALL);
     private static final List<String> NUMBERS = List.of("id", "job_id", "observation_id");
     private static final List<String> NAMES = List.of(
-            "payment_id", "provider_payment_id", "operation_key", "provider_key", "provider_refund_id", "dedup_key");
+            "payment_id",
+            "provider_payment_id",
+            "operation_key",
+            "provider_key",
+            "provider_refund_id",
+            "dedup_key",
+            "reference");
     private static final List<String> RANDOMS = List.of("claim_id", "event_id");
 
     static StoreFixture store;
@@ -115,7 +122,7 @@ class ScaleTest {
         line.forget();
         oneRefund();
         new OverdueRefunds(far.transactions, StoreFixture::account).overdue(50, Duration.ofSeconds(30));
-        new OverdueRefunds(far.transactions, StoreFixture::account).contradicted(50, Duration.ofSeconds(30));
+        new OutflowLookUps(far.transactions, Duration.ofSeconds(30)).due(StoreFixture.LEDGER, StoreFixture.ACCOUNT, 50);
         new OverdueRefunds(far.transactions, StoreFixture::account).matchOrphans(50);
         new BacklogCounts(far.transactions).read();
         new Outbox(far.transactions).take(50, Duration.ofSeconds(30));

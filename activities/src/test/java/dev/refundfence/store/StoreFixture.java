@@ -8,7 +8,6 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -22,6 +21,7 @@ import dev.refundfence.refund.ProviderContract.Terms;
 import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderContract.Wire;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
@@ -30,7 +30,6 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
@@ -39,24 +38,29 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.NewObservation;
-import dev.refundfence.store.evidence.ObservationLog;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
-import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,6 +81,14 @@ public final class StoreFixture implements AutoCloseable {
 
     /** So long that a slow machine refuses no call. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
+
+    /** Ann, Bob and Cleo have both roles, and each may decide 50.00 EUR alone. */
+    public static final Staff STAFF = new Staff(
+            Map.of(
+                    "ann", Set.of(Staff.Role.values()),
+                    "bob", Set.of(Staff.Role.values()),
+                    "cleo", Set.of(Staff.Role.values())),
+            Map.of("EUR", 5_000L));
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -109,7 +121,7 @@ public final class StoreFixture implements AutoCloseable {
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
-        resolutions = new Resolutions(transactions, StoreFixture::contract);
+        resolutions = new Resolutions(transactions, StoreFixture::contract, STAFF);
     }
 
     /** Over empty tables. A test that changes tables or rights takes {@link #on} instead: this schema is used again after {@link #close}. */
@@ -256,28 +268,23 @@ public final class StoreFixture implements AutoCloseable {
         return ForcedDecisions.write(writes, fence, decision);
     }
 
-    /** Writes this decision about a closed refund, whatever the evidence says. */
-    public WriteAnswer write(Fence fence, VerifyDecision end) {
-        return ForcedDecisions.write(writes, fence, end);
-    }
-
     /** Takes a refund out of review, by a hint that says nothing about money. */
     public long reopened(long jobId) {
         evidenceArrived(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
         return jobId;
     }
 
-    /** Stores a hint that a booked refund was returned, and confirms it by a look-up. */
+    /** Stores the proof that a booked refund was returned. */
     public long returned(long jobId) {
-        ProviderOutcome returned = new ProviderOutcome.Failed("pr-" + jobId, "account_closed");
-        evidenceArrived(jobId, returned, false);
-        conclude(claimed(jobId), NextAction.RECONCILE, returned);
+        evidenceArrived(jobId, new ProviderOutcome.Failed("pr-" + jobId, "account_closed"), true);
         return jobId;
     }
 
-    /** A refund in review whose send was begun long ago. */
+    /** A refund in review whose send was begun long ago and never answered. Its second claim was for a look-up. */
     public ExpectedVersion inReview() {
-        return toReview(sending());
+        Fence sender = sending();
+        rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+        return toReview(takenOver(sender));
     }
 
     public ExpectedVersion toReview(Fence fence) {
@@ -311,26 +318,46 @@ public final class StoreFixture implements AutoCloseable {
         return new ExpectedVersion(fence.jobId(), state, fence.attempt());
     }
 
-    /** Stores and applies evidence as a webhook does. Returns the observation's id. */
+    /** Stores a webhook that has the refund's key. Returns the observation's id. */
     public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean verified) {
-        return transactions.write(sql -> {
-            LockedRefund refund = LockedRefund.lock(sql, jobId);
-            long id = ObservationLog.append(
-                    sql,
-                    new NewObservation(
-                            new NewObservation.Source(
-                                    LEDGER, ACCOUNT, "event", "event/default/" + UUID.randomUUID(), verified),
-                            NewObservation.About.job(jobId, null, null),
-                            outcome,
-                            new CallResult.Reply(outcome.word(), null, "{}")));
-            EvidenceRule.arrived(refund, refund.history().observation(id));
-            return id;
-        });
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.About(rows.job(jobId).getProviderKey(), null),
+                order -> outcome,
+                new CallResult.Reply(outcome.word(), null, "{}"));
+        var answer = new EvidenceInbox(transactions)
+                .store(new EvidenceInbox.EvidenceSource(LEDGER, ACCOUNT, verified), event);
+        return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
     }
 
-    /** Backdates the unread evidence by {@code ago}, an SQL INTERVAL. Needs the schema's owner. */
-    public void backdateUnread(long jobId, String ago) {
-        asOwner("UPDATE unread_evidence SET since = since - INTERVAL " + ago + " WHERE job_id = " + jobId);
+    /** What an operator would see of this refund now. */
+    public Standing standing(long jobId) {
+        return resolutions.standing(new Subject.OfRefund(rows.key(jobId)));
+    }
+
+    /** Ann's proposal, on the refund as it stands now. */
+    public Proposal proposal(long jobId, Resolution resolution, Proposal.Details details) {
+        return new Proposal(
+                new Subject.OfRefund(rows.key(jobId)),
+                standing(jobId).version(),
+                resolution,
+                details,
+                new Proposal.Grounds("the dashboard", "seen there"),
+                "ann");
+    }
+
+    /** Submits the proposal, and has Bob approve it if it waits for that. */
+    public ResolutionAnswer decide(Proposal proposal) {
+        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.Manner.SINGLY);
+        return answer instanceof ResolutionAnswer.AwaitingApproval(long id) ? approve(id, "bob") : answer;
+    }
+
+    public ResolutionAnswer approve(long proposal, String approver) {
+        String effect = new Reviews(transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(proposal, effect, approver, Resolutions.Manner.SINGLY);
     }
 
     /** For what the application's user may not do. */

@@ -20,8 +20,8 @@ final class OurBooks implements AutoCloseable {
 
     /** Booked refunds by payment, without returned ones. */
     Map<String, Sum> bookedByPayment() throws SQLException {
-        return sums("SELECT payment_id, COUNT(*), SUM(amount_minor) FROM payment_refunds WHERE returned_at IS NULL"
-                + " GROUP BY payment_id");
+        return sums("SELECT payment_id, COUNT(*), SUM(amount_minor) FROM outflows WHERE booked_at IS NOT NULL"
+                + " AND state <> 'reversed' GROUP BY payment_id");
     }
 
     /** Refunds by state. */

@@ -30,13 +30,18 @@ final class Reviewer {
                 .build());
     }
 
-    private record Review(String scope, String operation_key, long attempt) {}
+    private record Review(String scope, String operation_key, String state, String version) {}
 
     private record Reviews(List<Review> items) {}
 
     private List<Review> open() {
         Reviews open = desk.get().uri("/reviews").retrieve().body(Reviews.class);
-        return open == null ? List.of() : open.items();
+        // The list has cases too, which are about closed refunds or about payments.
+        return open == null
+                ? List.of()
+                : open.items().stream()
+                        .filter(review -> "manual_review".equals(review.state()))
+                        .toList();
     }
 
     int waiting() {
@@ -57,13 +62,18 @@ final class Reviewer {
                         .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
                         .contentType(MediaType.APPLICATION_JSON)
                         .body(Map.of(
-                                "resolution", "confirm_succeeded",
-                                "attempt", review.attempt(),
+                                "resolution",
+                                "confirm_succeeded",
+                                "version",
+                                review.version(),
                                 "provider_refund_id",
-                                        ProviderKey.of(key, ProviderKey.MAX_LENGTH)
-                                                .value(),
-                                "evidence", "the ledger's statement",
-                                "reason", "the full amount was paid; only the answer was wrong"))
+                                ProviderKey.of(key, ProviderKey.MAX_LENGTH).value(),
+                                "moved_minor",
+                                order.amountMinor(),
+                                "evidence",
+                                "the ledger's statement",
+                                "reason",
+                                "the full amount was paid; only the answer was wrong"))
                         .retrieve()
                         .toBodilessEntity());
     }
@@ -84,11 +94,12 @@ final class Reviewer {
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(Map.of(
                         "resolution", "look_up_again",
-                        "attempt", review.attempt(),
+                        "version", review.version(),
                         "evidence", "the demonstration's fault programme",
                         "reason", "the provider answers rightly now"))
                 .retrieve()
-                // A webhook has ended the review since it was listed. If it comes back, the next round sees it.
+                // A webhook or a look-up has ended the review since it was listed. If it comes back, the next round
+                // sees it.
                 .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();
     }

@@ -57,7 +57,7 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                 new Scenario(
                         Map.of("do", "wrong_amount", "by_minor", 1, "for_ref_tx", debits.get(1), "times", 1),
                         "answer with a wrong amount",
-                        "stopped for a person, who had it looked up again"),
+                        "stopped, and booked as a look-up showed it"),
                 new Scenario(
                         Map.of("do", "return", "ms", SOON_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
                         "refund whose money came back",
@@ -80,11 +80,12 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                 .toList();
     }
 
-    /** Stops the payment's refund for a person. A webhook would end the review. */
+    /** Stops the payment's refund for a person. A webhook or a successful look-up would end the review. */
     static Scenario forPerson(PaidOrder payment) {
         return new Scenario(
                 List.of(
                         Map.of("do", "wrong_amount", "by_minor", -500, "for_ref_tx", payment.debit(), "times", 1),
+                        Map.of("do", "hide", "for_ref_tx", payment.debit(), "times", 1),
                         Map.of("do", "webhook_never", "for_ref_tx", payment.debit())),
                 "answer with a wrong amount",
                 "waits for a person");

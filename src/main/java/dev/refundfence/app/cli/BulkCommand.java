@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.store.review.Resolution;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -86,7 +87,10 @@ abstract class BulkCommand implements Callable<Integer> {
             description = "Proposes one resolution for all reviews with a given reason or the given keys.")
     static final class ResolveAll extends BulkCommand {
 
-        @Option(names = "--resolution", required = true, description = "As for resolve, except confirm_succeeded.")
+        @Option(
+                names = "--resolution",
+                required = true,
+                description = "look_up_again, send_again or confirm_nothing_moved. Any other is decided singly.")
         String resolution = "";
 
         @Option(names = "--evidence", required = true, description = "A reference to the proof, such as a ticket.")
@@ -100,13 +104,9 @@ abstract class BulkCommand implements Callable<Integer> {
             if (selection.keys.isEmpty() && selection.reviewReason == null) {
                 throw new IllegalArgumentException("say which reviews: give --review-reason, or their keys");
             }
-            if (resolution.equals("confirm_succeeded")) {
-                throw new IllegalArgumentException("confirm_succeeded needs each refund's id at the provider:"
-                        + " propose each with review resolve; approve-all approves them together");
-            }
             OperatorClient api = OperatorClient.ofEnvironment();
             List<ObjectNode> refunds = selection.find(api).stream()
-                    .map(review -> ((ObjectNode) review).retain("scope", "operation_key", "attempt"))
+                    .map(review -> ((ObjectNode) review).retain("scope", "operation_key", "version"))
                     .toList();
             if (refunds.isEmpty()) {
                 throw new RefusedException("not_found: no open review matches; see ./refunds review list");
@@ -132,7 +132,7 @@ abstract class BulkCommand implements Callable<Integer> {
             name = "approve-all",
             mixinStandardHelpOptions = true,
             description = {
-                "Approves many proposals made by other operators.",
+                "Approves many proposals to send again or to confirm that nothing moved, made by other operators.",
                 "Without --proposals and --effect, shows the open proposals and the command that approves exactly those."
             })
     static final class ApproveAll extends BulkCommand {
@@ -180,15 +180,27 @@ abstract class BulkCommand implements Callable<Integer> {
         }
 
         private void showWaiting(OperatorClient api) {
-            List<Long> ids = selection.find(api).stream()
+            List<Long> waiting = selection.find(api).stream()
                     .filter(review -> review.hasNonNull("awaiting_approval"))
                     .map(review -> review.path("awaiting_approval").asLong())
                     .sorted()
                     .toList();
+            ArrayNode proposals = fetch(api, waiting)
+                    .removeIf(proposal -> !Resolution.of(
+                                    proposal.path("resolution").asString())
+                            .isAllowedInBulk());
+            List<Long> ids = proposals
+                    .valueStream()
+                    .map(proposal -> proposal.path("id").asLong())
+                    .toList();
+            String others = "proposals that rest on facts of their own, and need ./refunds review approve KEY: "
+                    + (waiting.size() - ids.size());
             if (ids.isEmpty()) {
-                throw new RefusedException("not_found: none of these reviews waits for approval");
+                throw new RefusedException(
+                        waiting.isEmpty()
+                                ? "not_found: none of these reviews waits for approval"
+                                : "not_in_bulk: " + others);
             }
-            ArrayNode proposals = fetch(api, ids);
             if (json) {
                 out().println(proposals
                         .objectNode()
@@ -196,6 +208,9 @@ abstract class BulkCommand implements Callable<Integer> {
                         .set("items", proposals));
             } else {
                 printByDecision(proposals);
+                if (ids.size() < waiting.size()) {
+                    out().println("Left out: " + others);
+                }
                 out().println("To approve these " + ids.size() + ":");
                 // The line is pasted into a shell.
                 out().println("  ./refunds review approve-all --proposals " + joined(ids) + " --effect '"
@@ -215,10 +230,7 @@ abstract class BulkCommand implements Callable<Integer> {
             }
             groups.forEach((decision, rows) -> {
                 Cells.fields(out(), decision);
-                Cells.print(
-                        out(),
-                        rows,
-                        List.of("id", "scope", "operation_key", "provider", "effect", "provider_refund_id"));
+                Cells.print(out(), rows, List.of("id", "scope", "operation_key", "provider", "effect"));
                 out().println();
             });
         }

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +31,17 @@ abstract class ProviderCommand implements Callable<Integer> {
     /** The controls to change; empty to only show them. */
     abstract Map<String, Object> change();
 
+    /** Sends a change that is not empty, and returns the new controls. */
+    JsonNode send(OperatorClient api, String path, Map<String, Object> change) {
+        return api.put(path, change);
+    }
+
     @Override
     public Integer call() {
         Map<String, Object> change = change();
         String path = "/providers/" + Call.part(provider);
         OperatorClient api = OperatorClient.ofEnvironment();
-        JsonNode now = change.isEmpty() ? api.get(path) : api.put(path, change);
+        JsonNode now = change.isEmpty() ? api.get(path) : send(api, path, change);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(now);
@@ -66,7 +72,8 @@ abstract class ProviderCommand implements Callable<Integer> {
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description = "Resumes sends to a provider. Waiting refunds are woken gradually over the next minutes.")
+            description = "Prints the pause of a provider and lifts it. Waiting refunds are woken gradually over the"
+                    + " next minutes.")
     static final class Resume extends ProviderCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
@@ -82,6 +89,21 @@ abstract class ProviderCommand implements Callable<Integer> {
         @Override
         Map<String, Object> change() {
             return Map.of("sends_paused", false, "new_database", newDatabase, "reason", reason);
+        }
+
+        @Override
+        JsonNode send(OperatorClient api, String path, Map<String, Object> change) {
+            JsonNode seen = api.get(path);
+            Map<String, Object> body = new HashMap<>(change);
+            if (seen.path("sends_paused").asBoolean()) {
+                body.put("changed_at", seen.path("changed_at").asString());
+                // Not on standard output, which may be read as JSON.
+                PrintWriter err = spec.commandLine().getErr();
+                err.println("Lifting this pause:");
+                Cells.fields(err, seen);
+                err.flush();
+            }
+            return api.put(path, body);
         }
     }
 

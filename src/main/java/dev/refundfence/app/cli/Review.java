@@ -8,7 +8,7 @@ import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -16,7 +16,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
@@ -25,14 +24,13 @@ import tools.jackson.databind.JsonNode;
         name = "review",
         subcommands = {ResolveAll.class, ApproveAll.class},
         mixinStandardHelpOptions = true,
-        description = "Lists and resolves refunds that need an operator's decision.",
+        description = "Lists and resolves the refunds and payments that need an operator's decision.",
         footer = {
             "Uses REFUNDS_URL, REFUNDS_OPERATOR and REFUNDS_OPERATOR_PASSWORD. A stack started by ./refunds up is",
             "found without them."
         })
 final class Review implements Runnable {
 
-    private static final String SCOPE = "The refund's caller; required if two callers use the same key.";
     private static final String JSON = "Print JSON.";
     private static final int PAGE = 500;
 
@@ -43,12 +41,16 @@ final class Review implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "Which one: list, show, resolve, approve, resolve-all or approve-all?");
+                spec.commandLine(), "Which one: list, show, resolve, approve, reject, resolve-all or approve-all?");
     }
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists open reviews, oldest first.")
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Lists refunds in review, open cases and waiting proposals, oldest first.")
     int list(
-            @Option(names = "--reason", description = "Filter by review reason.") @Nullable String reason,
+            @Option(names = "--reason", description = "Filter by the reason of the review or case.") @Nullable
+                    String reason,
             @Option(names = "--provider", description = "Filter by provider.") @Nullable String provider,
             @Option(names = "--json", description = JSON) boolean json) {
         String path =
@@ -63,12 +65,12 @@ final class Review implements Runnable {
                         List.of(
                                 "scope",
                                 "operation_key",
+                                "payment_id",
                                 "reason",
                                 "age_seconds",
                                 "amount_minor",
                                 "currency",
                                 "provider",
-                                "attempt",
                                 "awaiting_approval")));
         if (!json && !page.path("next_cursor").isNull()) {
             out().println("  … and more; narrow it with --reason or --provider");
@@ -76,24 +78,33 @@ final class Review implements Runnable {
         return ExitStatus.DONE;
     }
 
-    @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows everything about one refund.")
-    int show(
-            @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
-            @Option(names = "--scope", description = SCOPE) @Nullable String scope,
-            @Option(names = "--json", description = JSON) boolean json) {
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Shows everything about one refund or payment: its history, outflows, suspects and cases,",
+                "the resolutions that apply with what stops each, and the version to decide on."
+            })
+    int show(@Mixin ReviewSubject subject, @Option(names = "--json", description = JSON) boolean json) {
         OperatorClient api = OperatorClient.ofEnvironment();
-        JsonNode details = api.get("/refunds/" + name(api, scope, key));
-        print(json, details, () -> printDetails(details));
+        ReviewText text = read(api, subject.paths(api));
+        print(json, text.details(), text::print);
         return ExitStatus.DONE;
     }
 
     /** The options of {@code resolve}. */
     static final class ResolutionOptions {
+        // Not the standard options, which have a --version of their own.
+        @Option(
+                names = {"-h", "--help"},
+                usageHelp = true,
+                description = "Show this help message and exit.")
+        boolean help;
+
         @Option(
                 names = "--resolution",
                 required = true,
-                description =
-                        "confirm_succeeded, confirm_nothing_moved, look_up_again, send_again, paid_another_way or dismiss.")
+                description = "One of those below; review show says which apply.")
         @SuppressWarnings("NullAway.Init") // Set by picocli.
         String resolution;
 
@@ -109,7 +120,11 @@ final class Review implements Runnable {
         @Nullable
         String providerRefundId;
 
-        @Option(names = "--moved", description = "The minor units that moved, if not the ordered amount.")
+        @Option(
+                names = "--moved",
+                paramLabel = "MINOR",
+                description =
+                        "The minor units that moved: for record_transfer, and for confirm_succeeded if not as ordered.")
         @Nullable
         Long moved;
 
@@ -117,42 +132,72 @@ final class Review implements Runnable {
         @Nullable
         String movedCurrency;
 
-        @Option(names = "--attempt", description = "The attempt that you reviewed. Default: the newest.")
+        @Option(
+                names = "--outflow",
+                paramLabel = "ID",
+                description = "For already_paid, confirm_outflow and dismiss_outflow.")
         @Nullable
-        Long attempt;
+        Long outflow;
 
-        Map<String, Object> body(long seen) {
+        @Option(names = "--case", paramLabel = "ID", description = "For accept_difference.")
+        @Nullable
+        Long caseId;
+
+        @Option(
+                names = "--version",
+                required = true,
+                description =
+                        "The version that review show printed. Nothing is decided if the facts have changed since.")
+        String version = "";
+
+        Map<String, Object> body() {
             Map<String, Object> body = new LinkedHashMap<>();
+            BiConsumer<String, @Nullable Object> optional = (field, value) -> {
+                if (value != null) {
+                    body.put(field, value);
+                }
+            };
             body.put("resolution", resolution);
-            body.put("attempt", Objects.requireNonNullElse(attempt, seen));
+            body.put("version", version);
             body.put("evidence", evidence);
             body.put("reason", reason);
-            if (providerRefundId != null) {
-                body.put("provider_refund_id", providerRefundId);
-            }
-            if (moved != null) {
-                body.put("moved_minor", moved);
-            }
-            if (movedCurrency != null) {
-                body.put("moved_currency", movedCurrency);
-            }
+            optional.accept("provider_refund_id", providerRefundId);
+            optional.accept("moved_minor", moved);
+            optional.accept("moved_currency", movedCurrency);
+            optional.accept("outflow", outflow);
+            optional.accept("case_id", caseId);
             return body;
         }
     }
 
     @Command(
             name = "resolve",
-            mixinStandardHelpOptions = true,
-            description = "Resolves a review, or proposes a resolution for approval.")
+            description = "Decides about a refund or a payment, or proposes that for a second operator's approval.",
+            footer = {
+                "",
+                "About a refund:",
+                "  look_up_again          ask the provider again",
+                "  send_again             send it again, under the same key",
+                "  already_paid           the suspect --outflow has paid this debt",
+                "  both_owed              its suspects were for other debts",
+                "  confirm_succeeded      the provider has paid it: --provider-refund-id",
+                "  confirm_nothing_moved  no money moved, and none will",
+                "  paid_another_way       the customer gets the money by a transfer",
+                "About a payment, with --payment:",
+                "  confirm_outflow        the customer has the money of --outflow",
+                "  dismiss_outflow        --outflow never left, came back or is counted twice",
+                "  accept_difference      the difference of --case is true",
+                "  record_transfer        a transfer of --moved was made to the customer"
+            })
     int resolve(
-            @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
+            @Mixin ReviewSubject subject,
             @Mixin ResolutionOptions options,
-            @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
         OperatorClient api = OperatorClient.ofEnvironment();
-        String name = name(api, scope, key);
-        long seen = api.get("/refunds/" + name).path("refund").path("attempt").asLong();
-        return outcome(json, api.post("/reviews/" + name + "/resolutions", options.body(seen)));
+        ReviewSubject.Paths paths = subject.paths(api);
+        ReviewText text = read(api, paths);
+        Map<String, Object> body = options.body();
+        return outcome(json, text, api.post(paths.resolutions(), body));
     }
 
     /** What the approver was shown. */
@@ -176,124 +221,67 @@ final class Review implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Approves another operator's proposal.",
-                "Without --proposal and --effect it shows the proposal and the command that approves it."
+                "Without --proposal and --effect it shows the facts, the proposal and the command that approves it."
             })
     int approve(
-            @Parameters(paramLabel = "KEY", description = "The refund's operation key.") String key,
+            @Mixin ReviewSubject subject,
             @ArgGroup(exclusive = false) @Nullable Shown shown,
-            @Option(names = "--scope", description = SCOPE) @Nullable String scope,
             @Option(names = "--json", description = JSON) boolean json) {
         OperatorClient api = OperatorClient.ofEnvironment();
-        JsonNode details = api.get("/refunds/" + name(api, scope, key));
+        ReviewText text = read(api, subject.paths(api));
         if (shown == null) {
-            JsonNode proposal = openProposal(details);
+            JsonNode proposal = text.proposal();
             if (proposal == null) {
-                throw new RefusedException("not_found: nothing waits for approval about " + key);
+                throw new RefusedException(
+                        "not_found: nothing waits for approval; a proposal lapses when the facts change");
             }
-            print(json, proposal, () -> printProposal(details.path("refund"), proposal));
+            print(json, proposal, text::print);
             throw new IllegalArgumentException(
                     "nothing was approved: name what you approve with --proposal and --effect");
         }
-        if (details.path("resolutions")
-                .valueStream()
-                .noneMatch(one -> one.path("id").asLong() == shown.proposal)) {
-            throw new RefusedException("not_found: " + key + " has no proposal " + shown.proposal);
+        return outcome(json, text, api.post(path(text, shown.proposal) + "/approve", Map.of("effect", shown.effect)));
+    }
+
+    @Command(
+            name = "reject",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Turns a proposal down, or withdraws your own.",
+                "A transfer that it has recorded still counts, until two operators decide dismiss_outflow."
+            })
+    int reject(
+            @Mixin ReviewSubject subject,
+            @Option(names = "--proposal", required = true, paramLabel = "ID", description = "As review show prints it.")
+                    long proposal,
+            @Option(names = "--reason", required = true, description = "Why it is wrong.") String reason,
+            @Option(names = "--json", description = JSON) boolean json) {
+        OperatorClient api = OperatorClient.ofEnvironment();
+        ReviewText text = read(api, subject.paths(api));
+        return outcome(json, text, api.post(path(text, proposal) + "/reject", Map.of("reason", reason)));
+    }
+
+    private ReviewText read(OperatorClient api, ReviewSubject.Paths paths) {
+        return new ReviewText(out(), api.get(paths.details()));
+    }
+
+    /** Refuses the proposal of another refund or payment, so that a mistyped id decides nothing. */
+    private static String path(ReviewText text, long proposal) {
+        if (text.resolution(proposal) == null) {
+            throw new RefusedException("not_found: this refund or payment has no proposal " + proposal);
         }
-        return outcome(json, api.post("/resolutions/" + shown.proposal + "/approve", Map.of("effect", shown.effect)));
+        return "/resolutions/" + proposal;
     }
 
-    /** Returns the newest proposal if it is for the current attempt and not yet applied; else null. */
-    private static @Nullable JsonNode openProposal(JsonNode details) {
-        JsonNode newest =
-                details.path("resolutions").path(details.path("resolutions").size() - 1);
-        return newest.path("applied_at").isNull()
-                        && newest.path("attempt").equals(details.path("refund").path("attempt"))
-                ? newest
-                : null;
-    }
-
-    private void printProposal(JsonNode refund, JsonNode proposal) {
-        out().printf("%nWaits for approval%n");
-        Cells.fields(out(), proposal);
-        out().printf(
-                        "%nTo approve it:%n  ./refunds review approve --scope=%s --proposal %s --effect %s -- %s%n",
-                        shellQuote(refund.path("scope")),
-                        proposal.path("id").asLong(),
-                        shellQuote(proposal.path("effect")),
-                        shellQuote(refund.path("operation_key")));
-    }
-
-    /** Escapes a value for a line that is pasted into a shell. */
-    private static String shellQuote(JsonNode value) {
-        String word = value.asString("").replaceAll("[^A-Za-z0-9._:@ -]", "_");
-        return word.contains(" ") ? "'" + word + "'" : word;
-    }
-
-    private int outcome(boolean json, JsonNode outcome) {
+    private int outcome(boolean json, ReviewText text, JsonNode outcome) {
+        String status = outcome.path("status").asString();
+        String said = status.equals("awaiting_approval")
+                ? "waits for another person: ./refunds review approve " + text.name()
+                : Cells.clean(status);
         print(
                 json,
                 outcome,
-                () -> out().println("  resolution " + outcome.path("id").asLong() + ": "
-                        + (outcome.path("status").asString("").equals("applied")
-                                ? "applied"
-                                : "waits for another person: ./refunds review approve KEY")));
+                () -> out().println("  resolution " + outcome.path("id").asLong() + ": " + said));
         return ExitStatus.DONE;
-    }
-
-    private void printDetails(JsonNode details) {
-        Cells.fields(out(), details.path("refund"));
-        Cells.section(
-                out(),
-                "Claims",
-                details.path("claims"),
-                List.of("attempt", "kind", "claimed_at", "called_at", "outcome", "ended_as"));
-        Cells.section(
-                out(),
-                "Evidence",
-                details.path("evidence"),
-                List.of(
-                        "id",
-                        "kind",
-                        "attempt",
-                        "outcome",
-                        "verified",
-                        "unread",
-                        "provider_refund_id",
-                        "amount_minor",
-                        "currency",
-                        "detail"));
-        Cells.section(
-                out(),
-                "Changes",
-                details.path("transitions"),
-                List.of("at", "from_state", "to_state", "cause", "actor", "reason"));
-        Cells.section(
-                out(),
-                "Resolutions",
-                details.path("resolutions"),
-                List.of(
-                        "id",
-                        "attempt",
-                        "resolution",
-                        "effect",
-                        "evidence",
-                        "reason",
-                        "proposed_by",
-                        "approved_by",
-                        "applied_at"));
-        Cells.section(out(), "Approvals", details.path("approvals"), List.of("at", "decision", "operator", "reason"));
-        JsonNode proposal = openProposal(details);
-        if (proposal != null) {
-            printProposal(details.path("refund"), proposal);
-        }
-    }
-
-    /** Returns {@code scope/key} for a URL path. A missing scope is taken from the open review with that key. */
-    private static String name(OperatorClient api, @Nullable String scope, String key) {
-        String caller = scope != null
-                ? scope
-                : ReviewSelection.byKey(api, key).path("scope").asString();
-        return Call.part(caller) + "/" + Call.part(key);
     }
 
     private void print(boolean json, JsonNode answer, Runnable table) {

@@ -40,7 +40,7 @@ final class ReviewSelection {
     }
 
     /**
-     * Returns one review per refund, from all pages. Refuses a key that matches no review or those of several callers.
+     * Returns one review per refund, from all pages, and none about a payment. Refuses a key that matches no review or those of several callers.
      */
     List<JsonNode> find(OperatorClient api) {
         Map<Long, JsonNode> found = new LinkedHashMap<>();
@@ -50,6 +50,7 @@ final class ReviewSelection {
                     + Call.parameter("provider", provider) + Call.parameter("cursor", cursor));
             page.path("items")
                     .valueStream()
+                    .filter(review -> review.hasNonNull("operation_key"))
                     .filter(review -> keys.isEmpty() || keys.contains(key(review)))
                     .filter(review ->
                             scope == null || scope.equals(review.path("scope").asString()))

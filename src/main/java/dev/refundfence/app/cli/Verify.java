@@ -2,11 +2,11 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
         mixinStandardHelpOptions = true,
         description = "Recomputes the books from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
+            "It compares our own tables with each other. Only a settlement file shows what the provider did:",
+            "see ./refunds reconcile. Open cases are counted, and do not change the exit status.",
             "Only reads, and may run beside the application. The database is REFUNDS_DB_URL with",
             "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD, else that of the stack that is up."
         })
@@ -34,18 +36,28 @@ final class Verify implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return report(
-                DatabaseStart.readBooks(login(System.getenv()), BookAudit::differences),
-                spec.commandLine().getOut());
+        Findings findings = DatabaseStart.readBooks(
+                login(System.getenv()), audit -> new Findings(audit.differences(), audit.openCases()));
+        return report(findings, spec.commandLine().getOut());
     }
 
-    int report(List<BookDifference> differences, PrintWriter out) {
+    record Findings(List<BookDifference> differences, int openCases) {}
+
+    int report(Findings findings, PrintWriter out) {
+        List<BookDifference> differences = findings.differences();
         if (json) {
-            out.println(JsonMapper.shared().writeValueAsString(Map.of("differences", differences)));
+            out.println(JsonMapper.shared()
+                    .writeValueAsString(
+                            new TreeMap<>(Map.of("differences", differences, "open_cases", findings.openCases()))));
         } else {
             differences.forEach(found -> out.println(Cells.clean(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
-            out.println(differences.isEmpty() ? "the books agree" : "differences: " + differences.size());
+            out.println(
+                    differences.isEmpty() ? "the books agree with themselves" : "differences: " + differences.size());
+            out.println("open cases: " + findings.openCases()
+                    + (findings.openCases() == 0 ? "" : "; see ./refunds review list"));
+            out.println("This compares our own tables. Only a settlement file shows what the provider did:"
+                    + " ./refunds reconcile");
         }
         out.flush();
         return differences.isEmpty() ? ExitStatus.DONE : ExitStatus.WRONG;

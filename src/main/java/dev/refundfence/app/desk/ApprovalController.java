@@ -2,7 +2,6 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.reviews.ApprovalService;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.payment.Payments;
@@ -39,26 +38,21 @@ class ApprovalController {
         this.refunds = refunds;
     }
 
-    /** What a page showed of a refund. {@code others} changes whenever other money leaves its payment. */
-    record Seen(String scope, String key, String digest, String others) {
+    /** What a page showed of a refund. */
+    record Seen(String scope, String key, String digest) {
 
         static Seen of(Waiting refund) {
-            OtherRefunds others = refund.otherRefunds();
-            return new Seen(
-                    refund.scope(),
-                    refund.operationKey(),
-                    refund.digest(),
-                    others.newestId() + "-" + others.minor() + "-" + refund.outsideMinor());
+            return new Seen(refund.scope(), refund.operationKey(), refund.digest());
         }
 
         static Seen read(String value) {
-            String[] parts = (value + "///").split("/", -1);
-            return new Seen(parts[0], parts[1], parts[2], parts[3]);
+            String[] parts = (value + "//").split("/", -1);
+            return new Seen(parts[0], parts[1], parts[2]);
         }
 
         /** As a form carries it. */
         String value() {
-            return String.join("/", scope, key, digest, others);
+            return String.join("/", scope, key, digest);
         }
     }
 
@@ -119,13 +113,8 @@ class ApprovalController {
 
     @PostMapping(LIST + "/approve")
     String approve(HttpServletRequest form, Reader reader, RedirectAttributes redirect) {
-        return decide(form, "approved", reader, redirect, (key, seen) -> {
-            Waiting now = service.waiting(key);
-            if (now != null && !seen.others().equals(Seen.of(now).others())) {
-                throw StrictJson.invalid("its payment has had other refunds since you opened the page; look again");
-            }
-            service.approve(key, seen.digest(), reader.name());
-        });
+        return decide(
+                form, "approved", reader, redirect, (key, seen) -> service.approve(key, seen.digest(), reader.name()));
     }
 
     @PostMapping(LIST + "/reject")

@@ -32,7 +32,8 @@ class AuditLogController {
             "amount",
             "currency",
             "reason",
-            "evidence");
+            "evidence",
+            "payment_id");
 
     /** The log's words and the page's, in the order of the filter's list. */
     private static final Map<String, String> ACTIONS = new LinkedHashMap<>();
@@ -44,6 +45,7 @@ class AuditLogController {
         ACTIONS.put("resolve", "Decided a review");
         ACTIONS.put("propose_resolution", "Proposed a decision");
         ACTIONS.put("approve_resolution", "Approved a decision");
+        ACTIONS.put("reject_resolution", "Rejected a decision");
         ACTIONS.put("handle_return", "Dealt with a return");
         ACTIONS.put("dismiss_orphan", "Explained an unknown refund");
         ACTIONS.put("pause", "Paused a provider");
@@ -117,7 +119,8 @@ class AuditLogController {
                 Downloads.amount(entry.amount()),
                 entry.amount() == null ? null : entry.amount().currency(),
                 entry.reason(),
-                entry.evidence());
+                entry.evidence(),
+                entry.paymentId());
     }
 
     private static AuditLog.Filter filter(Query query, Days days) {

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.outbox.UndeliveredEvents;
@@ -10,9 +11,11 @@ import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
+import dev.refundfence.store.review.Standing;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,19 +37,20 @@ final class Batches {
     // Of all rows, as HTML. Keeps the page under 150 KB.
     private static final int MOST_BYTES = 130_000;
 
-    // Each of these rests on facts of its own.
-    private static final Set<Resolution> ONE_BY_ONE = Set.of(Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY);
     private static final Set<String> SHOWN_BY_PROVIDER = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
             ReviewReason.PENDING_TOO_LONG.word());
+    private static final String DISPUTED = "Check first: its payment is disputed.";
     private static final String OTHER_REFUNDS = "Check first: its payment has other refunds.";
 
     private final WorkList work;
+    private final Stories stories;
     private final Reviews reviews;
     private final UndeliveredEvents events;
 
-    Batches(WorkList work, Reviews reviews, UndeliveredEvents events) {
+    Batches(WorkList work, Stories stories, Reviews reviews, UndeliveredEvents events) {
+        this.stories = stories;
         this.work = work;
         this.reviews = reviews;
         this.events = events;
@@ -137,7 +141,7 @@ final class Batches {
         return switch (cause) {
             case WorkList.PROPOSED -> reader.has("approver");
             case WorkList.RETURNED, ORPHANS, EVENTS -> reader.has("reviewer") || reader.has("approver");
-            default -> reader.has("reviewer") && !together(cause).isEmpty();
+            default -> reader.has("reviewer") && isReview(cause);
         };
     }
 
@@ -190,28 +194,38 @@ final class Batches {
         };
     }
 
-    static List<Resolution> together(String cause) {
-        return Choice.offeredFor(cause).stream()
-                .filter(offer -> !ONE_BY_ONE.contains(offer))
-                .toList();
+    // A case has facts of its own, so each is decided on its page.
+    private static boolean isReview(String cause) {
+        return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
+                && Stream.of(ReviewReason.values())
+                        .anyMatch(reason -> reason.word().equals(cause));
     }
 
     private Batch decisions(String cause, Reader reader) {
-        if (together(cause).isEmpty()) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "these refunds cannot be decided together");
+        if (!isReview(cause)) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        List<Item> items = items(cause);
-        Set<Long> toCheck = work.withOtherMoney(items);
-        List<Row> rows = items.stream()
-                .map(item -> row(
-                        item.scope() + "/" + item.operationKey() + "/" + item.attempt(),
-                        item,
-                        item.scope() + " · " + Words.provider(item.provider()),
-                        toCheck.contains(item.id()) ? OTHER_REFUNDS : "",
-                        reader))
-                .toList();
-        List<Choice> choices = together(cause).stream()
-                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN))
+        Map<Item, Standing> standings = new HashMap<>();
+        items(cause)
+                .forEach(item -> standings.put(item, stories.standing(Stories.key(item.scope(), Words.name(item)))));
+        // Read again, so that no row is bound to newer facts than it shows.
+        List<Item> items = items(cause).stream().filter(standings::containsKey).toList();
+        Set<Item> toCheck = work.withOtherMoney(items);
+        List<Row> rows = new ArrayList<>();
+        Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
+        for (Item item : items) {
+            Standing standing = Objects.requireNonNull(standings.get(item));
+            standing.offered().forEach(choice -> offered.add(choice.resolution()));
+            rows.add(row(
+                    item.scope() + "/" + item.operationKey() + "/" + standing.version(),
+                    item,
+                    item.scope() + " · " + Words.provider(item.provider()),
+                    standing.disputed() ? DISPUTED : toCheck.contains(item) ? OTHER_REFUNDS : "",
+                    reader));
+        }
+        List<Choice> choices = offered.stream()
+                .filter(Resolution::isAllowedInBulk)
+                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN, ""))
                 .toList();
         return new Batch("/desk/many/decide", "Decide the selected", rows, choices, "");
     }
@@ -219,10 +233,10 @@ final class Batches {
     private List<Row> proposals(Reader reader) {
         Map<Long, Item> items = new HashMap<>();
         items(WorkList.PROPOSED).forEach(item -> items.put(item.proposal(), item));
-        Set<Long> toCheck = work.withOtherMoney(items.values());
+        Set<Item> toCheck = work.withOtherMoney(items.values());
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            boolean isAlone = ONE_BY_ONE.contains(Resolution.of(proposal.resolution()));
+            boolean isAlone = !Resolution.of(proposal.resolution()).isAllowedInBulk();
             String value = isAlone || proposal.proposedBy().equalsIgnoreCase(reader.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
@@ -241,11 +255,11 @@ final class Batches {
         return rows;
     }
 
-    private static String warning(Item item, Set<Long> withOtherMoney) {
+    private static String warning(Item item, Set<Item> withOtherMoney) {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
             return "Check first: the provider shows a refund.";
         }
-        return withOtherMoney.contains(item.id()) ? OTHER_REFUNDS : "";
+        return withOtherMoney.contains(item) ? OTHER_REFUNDS : "";
     }
 
     private List<Row> orphans() {
@@ -269,8 +283,8 @@ final class Batches {
     private static Row row(String value, Item item, String detail, String warning, Reader reader) {
         return new Row(
                 value,
-                item.operationKey(),
-                reader.link(item.scope(), item.operationKey()),
+                Words.name(item),
+                reader.page(item),
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),

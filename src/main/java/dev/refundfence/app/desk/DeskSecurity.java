@@ -82,7 +82,7 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
         paths.requestMatchers(HttpMethod.POST, "/desk/zone", "/desk/many/results")
                 .authenticated();
-        paths.requestMatchers(HttpMethod.POST, "/desk/decide", "/desk/many/decide")
+        paths.requestMatchers(HttpMethod.POST, "/desk/decide", "/desk/many/decide", "/desk/payment/decide")
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")
                 .hasAuthority("approver");
@@ -91,7 +91,8 @@ class DeskSecurity {
                 .hasAnyAuthority("reviewer", "approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/close/*").hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject").hasAnyAuthority("reviewer", "approver");
+        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
+                .hasAnyAuthority("reviewer", "approver");
 
         paths.anyRequest().denyAll();
     }

@@ -11,7 +11,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Reviews;
-import java.time.Instant;
+import dev.refundfence.store.review.Subject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -38,13 +38,13 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Decides many of one cause. Each refund has its own transaction and fence, and a refusal does not stop the others. */
+/** Decides many of one cause. Each refund has its own transaction and version, and a refusal does not stop the others. */
 @Controller
 class ManyController {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManyController.class);
     private static final String WAITS = "Waits for a second person.";
-    private static final Pattern REFUND = Pattern.compile("([^/]{1,64})/([^/]{1,128})/(\\d{1,18})");
+    private static final Pattern REFUND = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
     private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
@@ -76,15 +76,14 @@ class ManyController {
     /** A result, and its refund as it is now; null if there is none. */
     record Line(Result result, @Nullable Refund refund) {}
 
-    /** The form's fields. {@code selected}: the values of {@link Batches.Row}; {@code seen}: when the list was read. */
-    record Form(String cause, Instant seen, List<String> selected, String resolution, String evidence, String reason) {
+    /** The form's fields. {@code selected}: the values of {@link Batches.Row}. */
+    record Form(String cause, List<String> selected, String resolution, String evidence, String reason) {
 
-        static Form of(String cause, Instant seen, MultiValueMap<String, String> fields) {
+        static Form of(String cause, MultiValueMap<String, String> fields) {
             UnaryOperator<String> field = name ->
                     Objects.requireNonNullElse(fields.getFirst(name), "").strip();
             return new Form(
                     cause,
-                    seen,
                     fields.getOrDefault("selected", List.of()),
                     field.apply("resolution"),
                     field.apply("evidence"),
@@ -111,20 +110,15 @@ class ManyController {
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
             Reader reader) {
-        return page(new Form(cause, work.now(), List.of(only), "", "", ""), reader)
-                .addObject("all", all && only.isEmpty());
+        return page(new Form(cause, List.of(only), "", "", ""), reader).addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
-    ModelAndView decide(
-            @RequestParam String cause,
-            @RequestParam Instant seen,
-            @RequestParam MultiValueMap<String, String> fields,
-            Reader reader) {
-        Form form = Form.of(cause, seen, fields);
+    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
+        Form form = Form.of(cause, fields);
         return orAgain(form, reader, () -> {
             List<MatchResult> refunds = form.read(REFUND);
-            if (Batches.together(cause).stream().noneMatch(offer -> offer.word().equals(form.resolution()))) {
+            if (form.resolution().isEmpty()) {
                 throw StrictJson.invalid("choose what should happen");
             }
             ResolutionBody.text("evidence", form.evidence());
@@ -138,18 +132,15 @@ class ManyController {
     private Result decideOne(MatchResult refund, Form form, Reader reader) {
         return result(refund.group(1), refund.group(2), reader, () -> {
             RefundKey key = Stories.key(refund.group(1), refund.group(2));
-            Story story = stories.read(refund.group(1), refund.group(2), reader);
-            requireUnchanged(
-                    story,
-                    form,
-                    story.hasDecision(reader, form.seen(), form.resolution(), form.evidence(), form.reason()));
             return service.resolve(
-                    key,
+                    new Subject.OfRefund(key),
                     new ResolutionBody(
                             form.resolution(),
-                            Long.parseLong(refund.group(3)),
+                            refund.group(3),
                             form.evidence(),
                             form.reason(),
+                            null,
+                            null,
                             null,
                             null,
                             null),
@@ -158,18 +149,18 @@ class ManyController {
     }
 
     @PostMapping("/desk/many/approve")
-    ModelAndView approve(
-            @RequestParam Instant seen, @RequestParam MultiValueMap<String, String> fields, Reader reader) {
-        Form form = Form.of(WorkList.PROPOSED, seen, fields);
+    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, Reader reader) {
+        Form form = Form.of(WorkList.PROPOSED, fields);
         return orAgain(form, reader, () -> {
             Map<Long, String> effects = new HashMap<>();
             form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
-                    .map(proposal -> result(proposal.scope(), proposal.operationKey(), reader, () -> {
-                        Story story = stories.read(proposal.scope(), proposal.operationKey(), reader);
-                        requireUnchanged(story, form, story.isApprovedBy(reader, proposal.id()));
-                        return service.approve(proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name());
-                    }))
+                    .map(proposal -> result(
+                            proposal.scope(),
+                            Objects.requireNonNullElse(proposal.operationKey(), "payment " + proposal.paymentId()),
+                            reader,
+                            () -> service.approve(
+                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), reader.name())))
                     .toList());
         });
     }
@@ -177,11 +168,10 @@ class ManyController {
     @PostMapping("/desk/many/clear/{cause:returned|orphans|events}")
     ModelAndView clear(
             @PathVariable String cause,
-            @RequestParam Instant seen,
             @RequestParam MultiValueMap<String, String> fields,
             Reader reader,
             RedirectAttributes redirect) {
-        Form form = Form.of(cause, seen, fields);
+        Form form = Form.of(cause, fields);
         return orAgain(form, reader, () -> {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
@@ -203,13 +193,6 @@ class ManyController {
                             + (skipped == 0 ? "" : " " + skipped + " of them had left the list already."));
             return new ModelAndView("redirect:/desk");
         });
-    }
-
-    /** {@code isRepeated}: the change is this very form's, and the service gives its result again. */
-    private static void requireUnchanged(Story story, Form form, boolean isRepeated) {
-        if (!isRepeated && !story.after(form.seen()).isEmpty()) {
-            throw StrictJson.invalid("it was decided or has changed after you opened the list");
-        }
     }
 
     private static List<Long> ids(Form form) {

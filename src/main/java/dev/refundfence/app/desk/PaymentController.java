@@ -1,31 +1,49 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.reviews.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.store.payment.OutsideMoney;
+import dev.refundfence.refund.PaymentBooks.Entry;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.PaymentQueries.DisputeReport;
 import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Standing.StoredCase;
+import dev.refundfence.store.review.Subject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** One payment: where its money went, and what is left. */
+/** One payment: where its money went, what is left, and the decisions about its outflows and cases. */
 @Controller
 class PaymentController {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentController.class);
     private static final int PAGE = 50;
 
     private final PaymentQueries payments;
     private final RefundQueries refunds;
+    private final Resolutions resolutions;
+    private final ReviewService service;
 
-    PaymentController(PaymentQueries payments, RefundQueries refunds) {
+    PaymentController(PaymentQueries payments, RefundQueries refunds, Resolutions resolutions, ReviewService service) {
+        this.resolutions = resolutions;
+        this.service = service;
         this.payments = payments;
         this.refunds = refunds;
     }
@@ -34,32 +52,103 @@ class PaymentController {
     record Part(String label, String style, long minor, double start, double width) {}
 
     @GetMapping("/desk/payment")
-    String show(@RequestParam String scope, @RequestParam String id, @RequestParam @Nullable Long before, Model model) {
-        PaymentQueries.Details details = payments.details(scope, id);
-        if (details == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such payment; try Find");
+    ModelAndView show(
+            @RequestParam String scope, @RequestParam String id, @RequestParam @Nullable Long before, Reader reader) {
+        return page(subject(scope, id), before, DecisionForm.EMPTY, reader);
+    }
+
+    @PostMapping("/desk/payment/decide")
+    ModelAndView decide(
+            @RequestParam String scope,
+            @RequestParam String id,
+            @RequestParam Map<String, String> fields,
+            Reader reader,
+            RedirectAttributes redirect) {
+        Subject.OfPayment payment = subject(scope, id);
+        DecisionForm form = DecisionForm.of(fields);
+        String currency = details(payment).stored().payment().captured().currency();
+        try {
+            ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), reader.name());
+            LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), scope, id, outcome.status());
+            DecisionForm.saved(redirect, outcome);
+            return new ModelAndView("redirect:" + reader.paymentLink(scope, id));
+        } catch (ProblemException refused) {
+            return DecisionForm.refused(page(payment, null, form, reader), refused, reader);
         }
+    }
+
+    private ModelAndView page(Subject.OfPayment payment, @Nullable Long before, DecisionForm form, Reader reader) {
+        // First, so that a decision is never bound to newer facts than the page shows.
+        Standing standing = resolutions.standing(payment);
+        if (standing == null) {
+            throw notFound();
+        }
+        PaymentQueries.Details details = details(payment);
         RefundQueries.Listing ours = refunds.list(
-                new RefundQueries.Page(details.stored().payment().scope(), null, id, null, null, null, before, PAGE));
-        Query query = new Query(Map.of("scope", scope)).with("id", id);
-        model.addAttribute("details", details)
-                .addAttribute("stored", details.stored())
-                .addAttribute("parts", parts(details))
-                .addAttribute("disputedMinor", disputedMinor(details))
-                .addAttribute(
-                        "outside",
-                        details.outside().stream()
-                                .filter(row -> row.entry().state() != OutsideMoney.State.OURS)
-                                .toList())
-                .addAttribute("refunds", ours.items())
-                .addAttribute("first", query.at("/desk/payment"))
-                .addAttribute("isFirst", before == null)
-                .addAttribute(
+                new RefundQueries.Page(payment.scope(), null, payment.paymentId(), null, null, null, before, PAGE));
+        Query query = new Query(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
+        List<StoredCase> cases = standing.cases().stream()
+                .sorted(Comparator.comparing(StoredCase::accepted))
+                .limit(PAGE)
+                .toList();
+        Proposed proposed = details.resolutions().stream()
+                .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
+                .map(proposal -> Proposed.of(proposal, standing, "", reader))
+                .findAny()
+                .orElse(null);
+        return new ModelAndView("payment")
+                .addObject("details", details)
+                .addObject("stored", details.stored())
+                .addObject("parts", parts(details))
+                .addObject("disputedMinor", disputedMinor(details))
+                .addObject("standing", standing)
+                .addObject("outflows", outflows(standing))
+                .addObject("cases", cases)
+                .addObject("decisions", Timeline.decisions(details.resolutions()))
+                .addObject("proposed", proposed)
+                .addObject("choices", Choice.offered(standing, ""))
+                .addObject("form", form.again(standing))
+                .addObject("refunds", ours.items())
+                .addObject("first", query.at("/desk/payment"))
+                .addObject("isFirst", before == null)
+                .addObject(
                         "older",
                         ours.next() == null
                                 ? null
                                 : query.with("before", "" + ours.next()).at("/desk/payment"));
-        return "payment";
+    }
+
+    /** Those of an open case first, then those that pay none of our refunds, then the newest. */
+    private static List<Entry> outflows(Standing standing) {
+        Predicate<Entry> hasCase = outflow -> standing.cases().stream()
+                .filter(stored -> !stored.accepted())
+                .anyMatch(stored -> Objects.equals(stored.outflow(), outflow.id())
+                        || (stored.operationKey() != null
+                                && stored.operationKey().equals(outflow.operationKey())));
+        return standing.outflows().reversed().stream()
+                .sorted(Comparator.comparing((Entry outflow) -> !hasCase.test(outflow))
+                        .thenComparing(outflow -> outflow.operationKey() != null))
+                .limit(PAGE)
+                .toList();
+    }
+
+    private static Subject.OfPayment subject(String scope, String id) {
+        if (!Scope.isValid(scope)) {
+            throw notFound();
+        }
+        return new Subject.OfPayment(new Scope(scope), id);
+    }
+
+    private PaymentQueries.Details details(Subject.OfPayment payment) {
+        PaymentQueries.Details details = payments.details(payment.scope().value(), payment.paymentId());
+        if (details == null) {
+            throw notFound();
+        }
+        return details;
+    }
+
+    private static ProblemException notFound() {
+        return new ProblemException(RequestProblem.NOT_FOUND, "there is no such payment; try Find");
     }
 
     private static List<Part> parts(PaymentQueries.Details details) {
@@ -75,6 +164,9 @@ class PaymentController {
         }
         if (outside.containsKey("dispute")) {
             add(parts, "Lost in disputes", "lost", outside.get("dispute"), percent);
+        }
+        if (outside.containsKey("unexplained")) {
+            add(parts, "Not explained yet", "others", outside.get("unexplained"), percent);
         }
         add(parts, "Left", "left", stored.refundableMinor(), percent);
         return parts;

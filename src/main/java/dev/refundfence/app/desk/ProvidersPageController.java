@@ -117,7 +117,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/pause")
     String pause(
             @RequestParam String provider, @RequestParam String reason, Reader reader, RedirectAttributes redirect) {
-        return change(provider, true, reason, reader, redirect);
+        return change(provider, true, () -> service.pause(provider, reason, reader.name()), reader, redirect);
     }
 
     /** {@code seen}: when the pause that the page showed began. */
@@ -128,21 +128,13 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             Reader reader,
             RedirectAttributes redirect) {
-        ProviderControl now = controls.of(provider);
-        if (!now.sendsPaused() && reader.name().equals(now.changedBy())) {
-            Notice.done(redirect, "Sends to " + Words.provider(provider) + " have resumed.");
-            return "redirect:/desk/providers";
-        }
-        if (!seen.equals(now.changedAt())) {
-            Notice.refused(redirect, "Nothing was changed. Sends were paused or resumed after you opened the page.");
-            return "redirect:/desk/providers";
-        }
-        return change(provider, false, reason, reader, redirect);
+        return change(provider, false, () -> service.resume(provider, seen, reason, reader.name()), reader, redirect);
     }
 
-    private String change(String provider, boolean paused, String reason, Reader reader, RedirectAttributes redirect) {
+    private static String change(
+            String provider, boolean paused, Runnable command, Reader reader, RedirectAttributes redirect) {
         try {
-            service.setPaused(provider, paused, reason, reader.name());
+            command.run();
             Notice.done(
                     redirect, "Sends to " + Words.provider(provider) + (paused ? " are paused." : " have resumed."));
         } catch (ProblemException refused) {

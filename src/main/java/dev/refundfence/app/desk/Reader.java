@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.store.query.WorkList;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLEncoder;
@@ -94,6 +95,16 @@ record Reader(String name, List<String> roles, ZoneId zone, Instant now) {
     /** The address of a refund's page. */
     public String link(String scope, String key) {
         return "/desk/refund?scope=" + encode(scope) + "&key=" + encode(key);
+    }
+
+    public String paymentLink(String scope, String paymentId) {
+        return "/desk/payment?scope=" + encode(scope) + "&id=" + encode(paymentId);
+    }
+
+    /** The address of the refund's page, or of the payment's if the entry is about a payment. */
+    public String page(WorkList.Item item) {
+        String key = item.operationKey();
+        return key == null ? paymentLink(item.scope(), item.paymentId()) : link(item.scope(), key);
     }
 
     static String encode(String parameter) {

@@ -9,11 +9,13 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
-import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -25,7 +27,7 @@ final class Stories {
     private static final int MOST_OTHERS = 20;
 
     private final RefundQueries refunds;
-    private final Payments payments;
+    private final Resolutions resolutions;
     private final WorkList work;
     private final ProviderControls controls;
     private final ServerIdentity server;
@@ -33,7 +35,7 @@ final class Stories {
 
     Stories(
             RefundQueries refunds,
-            Payments payments,
+            Resolutions resolutions,
             WorkList work,
             ProviderControls controls,
             ServerIdentity server,
@@ -41,7 +43,7 @@ final class Stories {
         this.properties = properties;
         this.server = server;
         this.refunds = refunds;
-        this.payments = payments;
+        this.resolutions = resolutions;
         this.work = work;
         this.controls = controls;
     }
@@ -49,6 +51,8 @@ final class Stories {
     /** Throws a {@link ProblemException} if there is no such refund. */
     Story read(String scope, String operationKey, Reader reader) {
         RefundKey key = key(scope, operationKey);
+        // First, so that a decision is never bound to newer facts than the page shows.
+        Standing standing = standing(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
             throw notFound();
@@ -58,18 +62,26 @@ final class Stories {
         List<Timeline.Event> others = Timeline.others(
                 details,
                 refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS),
-                payments.outsideMoney(key.scope(), refund.paymentId(), MOST_OTHERS),
                 reader);
         boolean mayHaveLostSend =
                 !RefundState.of(refund.state()).isClosed() && (server.isNew() || refunds.mayHaveLostSend(key));
         return new Story(
                 details,
+                standing,
                 background,
                 work.find(key),
                 controls.of(refund.provider()).sendsPaused(),
                 mayHaveLostSend,
                 others,
-                Timeline.of(details, background, others, reader));
+                Timeline.of(details, standing, background, others, reader));
+    }
+
+    Standing standing(RefundKey key) {
+        Standing standing = resolutions.standing(new Subject.OfRefund(key));
+        if (standing == null) {
+            throw notFound();
+        }
+        return standing;
     }
 
     /** Only its row; null if there is no such refund. */
@@ -100,7 +112,7 @@ final class Stories {
         return new RefundKey(new Scope(scope), new OperationKey(operationKey));
     }
 
-    private static ProblemException notFound() {
+    static ProblemException notFound() {
         return new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund. Try the search field");
     }
 }

@@ -3,6 +3,8 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks.Entry;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
@@ -12,22 +14,25 @@ import dev.refundfence.store.query.RefundQueries.Background;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Item;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Standing;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the desk shows about one refund.
  *
+ * @param standing what a decision rests on; read before the rest
  * @param work its entry in "Needs me"; null if it waits for nobody
  * @param isPaused whether its provider's sends are paused
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
- * @param others the events about other money from the same payment
+ * @param others the events about other refunds of the same payment
  */
 record Story(
         RefundDetails details,
+        Standing standing,
         Background background,
         @Nullable Item work,
         boolean isPaused,
@@ -35,11 +40,14 @@ record Story(
         List<Event> others,
         List<Event> events) {
 
+    // Keeps the page small. The payment's page has more.
+    private static final int MOST_LISTED = 20;
+
     public Refund refund() {
         return details.refund();
     }
 
-    /** The time of the newest event. A form carries it, to notice what happened after the page was read. */
+    /** The time of the newest event. A page carries it, to show what happened after the page was read. */
     public Instant seen() {
         return events.getLast().at();
     }
@@ -54,21 +62,49 @@ record Story(
 
     /** Whether the reader may be about to pay a debt that other money has settled. */
     public boolean needsWarning() {
-        return !others.isEmpty() && (isUnpaid() || work != null);
+        return (!others.isEmpty() || !doubt().isEmpty()) && (isUnpaid() || work != null);
     }
 
-    /** Whether its newest resolution is the reader's, says this, and is newer than their page, as after a double click. */
-    boolean hasDecision(Reader reader, Instant seen, String resolution, String evidence, String reason) {
-        return details.resolutions().reversed().stream()
-                .limit(1)
-                .filter(last -> last.proposedAt().isAfter(seen))
-                .anyMatch(last -> List.of(last.proposedBy(), last.resolution(), last.evidence(), last.reason())
-                        .equals(List.of(reader.name(), resolution, evidence, reason)));
+    /** Why the customer may have the money in spite of this refund's state, as a sentence; empty if nothing suggests that. */
+    public String doubt() {
+        if (standing.disputed()) {
+            return "The payment is disputed, so the customer probably has the money from their bank, or will get it.";
+        }
+        long elsewhere = standing.suspects().stream()
+                .filter(suspect -> suspect.operationKey() == null)
+                .mapToLong(Entry::countedMinor)
+                .sum();
+        if (elsewhere >= refund().amountMinor()) {
+            return "The customer probably has the money: at least as much has left this payment in another way.";
+        }
+        if (isUnpaid() && standing.outflows().stream().anyMatch(own -> own.state() != Outflow.State.REVERSED)) {
+            return "Money was reported for this refund all the same, so the customer may have it.";
+        }
+        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty()
+                ? ""
+                : "Other money from the same payment may have paid it already.";
     }
 
-    boolean isApprovedBy(Reader reader, long proposal) {
-        return details.resolutions().stream()
-                .anyMatch(decided -> decided.id() == proposal && reader.name().equals(decided.approvedBy()));
+    /** The largest first, so that small ones cannot push them off the page. */
+    public List<Entry> suspects() {
+        return standing.suspects().stream()
+                .sorted(Comparator.comparingLong(Entry::countedMinor).reversed())
+                .limit(MOST_LISTED)
+                .toList();
+    }
+
+    public List<Entry> confirmedSuspects() {
+        return suspects().stream()
+                .filter(suspect -> suspect.state() == Outflow.State.CONFIRMED)
+                .toList();
+    }
+
+    public List<String> laterRefunds() {
+        return standing.laterRefunds().stream().limit(MOST_LISTED).toList();
+    }
+
+    public List<Standing.StoredCase> openCases() {
+        return standing.cases().stream().filter(stored -> !stored.accepted()).toList();
     }
 
     /** The state, as its badge shows it. */
@@ -79,7 +115,7 @@ record Story(
     /** The provider's newest answer; null if none, or if it names no amount. Any reviewer can write a settlement file. */
     public @Nullable Observation report() {
         return details.evidence().reversed().stream()
-                .filter(seen -> seen.verified() && !seen.kind().matches("resolution|settlement"))
+                .filter(seen -> seen.verified() && !seen.kind().equals("settlement"))
                 .findFirst()
                 .filter(Story::hasAmount)
                 .orElse(null);
@@ -126,34 +162,24 @@ record Story(
         return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
-    /** The proposal that waits for approval; null if none. */
+    /** The proposal that waits for approval, even if it is outdated; null if none. */
     public @Nullable Resolved proposal() {
-        Long id = work == null ? null : work.proposal();
+        Long id = standing.proposal() != null || work == null ? standing.proposal() : work.proposal();
         return details.resolutions().stream()
                 .filter(proposal -> Objects.equals(id, proposal.id()))
                 .findFirst()
                 .orElse(null);
     }
 
-    public List<Resolution> offered() {
-        if (work != null && !work.reason().equals(WorkList.RETURNED)) {
-            List<Resolution> offered = Choice.offeredFor(work.reason());
-            // A review outlasts its dismissed transfer, and a look-up continues it.
-            return RefundState.of(refund().state()) == RefundState.MANUAL_REVIEW
-                    ? Stream.concat(Stream.of(Resolution.LOOK_UP_AGAIN), offered.stream())
-                            .distinct()
-                            .toList()
-                    : offered;
-        }
-        return isUnpaid() && !passed(Cause.REFUSED) ? List.of(Resolution.PAID_ANOTHER_WAY) : List.of();
+    public boolean offersTransfer() {
+        return standing.offered().stream().anyMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY);
     }
 
-    /** Whether it has ended without the customer getting the money, from it or by a dispute. */
+    /** Whether its caller last heard that it has ended without paying the customer. */
     public boolean isUnpaid() {
         RefundState state = RefundState.of(refund().state());
         return (state == RefundState.FAILED || state == RefundState.RETURNED)
-                && !passed(Cause.PAID_ANOTHER_WAY)
-                && !"dispute_lost".equals(refund().failureCode());
+                && !Cause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
     }
 
     /** Whether its state was ever changed for this cause. */

@@ -3,7 +3,6 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.query.RefundDetails.Resolved;
-import dev.refundfence.store.review.Resolution;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import java.util.List;
@@ -49,14 +48,9 @@ class StoryController {
                 .addAttribute("poll", poll(story));
         Resolved proposal = story.proposal();
         if (proposal != null) {
-            model.addAttribute("effect", Words.effect(proposal.effect(), reader));
-            model.addAttribute(
-                    "proposed",
-                    Choice.of(
-                            Resolution.of(proposal.resolution()),
-                            reader.money(
-                                    story.refund().amountMinor(), story.refund().currency()),
-                            true));
+            String amount =
+                    reader.money(story.refund().amountMinor(), story.refund().currency());
+            model.addAttribute("proposed", Proposed.of(proposal, story.standing(), amount, reader));
         }
         return "refund";
     }

@@ -1,18 +1,22 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.refund.BankDetailsWait;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Item;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A refund in three parts that support can read to a customer. It must never claim more than the evidence shows. */
 record Summary(String known, String unknown, String next) {
 
     private static final String NOTHING_OPEN = "Nothing is in doubt.";
+    private static final String WHAT_RECEIVED = "What the customer has received, if anything.";
     private static final String WHETHER_PAID = "Whether the money has been paid.";
 
     static Summary of(Story story, Reader reader) {
@@ -38,35 +42,46 @@ record Summary(String known, String unknown, String next) {
         }
         if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
             return new Summary(
-                    amount + " was paid in another way, not to the original payment method.",
+                    amount
+                            + (story.passed(Cause.ALREADY_PAID)
+                                    ? " was not needed: other money from the same payment has paid it."
+                                    : " was paid in another way, not to the original payment method."),
                     "When it shows on the customer's account.",
                     "Nothing more is needed from us.");
         }
         return switch (RefundState.of(refund.state())) {
             case SUCCEEDED -> refunded(refund, closed, reader);
-            case FAILED ->
-                new Summary(
-                        amount + " was not made: " + Words.of("failure", String.valueOf(refund.failureCode())) + ".",
-                        NOTHING_OPEN,
-                        "It is not tried again." + stillOwed(story));
-            case RETURNED ->
-                new Summary(
-                        Words.of("about", WorkList.RETURNED),
-                        "Whether the card or account can still receive money.",
-                        "It is not sent again." + stillOwed(story));
+            case FAILED, RETURNED -> unpaid(story, amount);
             case CANCELLED ->
-                new Summary(amount + " was cancelled on " + closed + ", before it was sent.", NOTHING_OPEN, "Nothing.");
+                new Summary(
+                        amount + " was cancelled on " + closed + ", before it was sent.",
+                        story.doubt().isEmpty() ? NOTHING_OPEN : WHAT_RECEIVED,
+                        "Nothing.");
             case READY, RUNNING, MANUAL_REVIEW -> onItsWay(story, amount, reader);
         };
     }
 
-    private static String stillOwed(Story story) {
-        if (!story.isUnpaid()) {
-            return "";
+    private static Summary unpaid(Story story, String amount) {
+        boolean returned = RefundState.of(story.refund().state()) == RefundState.RETURNED;
+        String known = returned
+                ? Words.of("about", WorkList.RETURNED)
+                : amount + " was not made: "
+                        + Words.of("failure", String.valueOf(story.refund().failureCode())) + ".";
+        if (!story.doubt().isEmpty()) {
+            return new Summary(
+                    known + " " + story.doubt(),
+                    WHAT_RECEIVED,
+                    story.standing().disputed()
+                            ? "We pay nothing more until the dispute is decided."
+                            : "It is not sent again. We check the other money before we pay more.");
         }
-        return story.others().isEmpty()
-                ? " If the money is still owed, we need a new refund or another way to pay."
-                : " It may have been replaced by other money from the same payment, which we check before paying more.";
+        String next = "It is not sent again. If the money is still owed, we need a new refund or another way to pay.";
+        return returned
+                ? new Summary(
+                        known + " The customer does not have it.",
+                        "Whether the card or account can still receive money.",
+                        next)
+                : new Summary(known, NOTHING_OPEN, next);
     }
 
     private static Summary refunded(Refund refund, String closed, Reader reader) {
@@ -89,17 +104,26 @@ record Summary(String known, String unknown, String next) {
     private static Summary waitingForPerson(Story story, Item work) {
         boolean closed = RefundState.of(story.refund().state()).isClosed();
         return new Summary(
-                Words.of("about", work.reason()),
-                closed || mayBePaid(story)
-                        ? "What the customer has received, if anything."
+                (Words.of("about", work.reason()) + " " + story.doubt()).strip(),
+                closed || mayBePaid(story) || !story.doubt().isEmpty()
+                        ? WHAT_RECEIVED
                         : "When it will be sent. This refund has not been paid so far.",
-                work.proposal() == null
+                story.standing().proposal() == null
                         ? "One of us checks it and decides. Nothing more is sent until then."
                         : "We have decided what to do, and a second person must approve it.");
     }
 
     private static Summary onItsWay(Story story, String amount, Reader reader) {
         Refund refund = story.refund();
+        BankDetailsWait wait = bankDetailsWait(story);
+        if (wait != null) {
+            Instant until = wait.until();
+            return new Summary(
+                    amount + " has reached the provider, which waits for the customer's bank details"
+                            + (until == null ? "." : " until " + reader.time(until) + "."),
+                    "Whether the customer has given them since we last asked the provider.",
+                    "The customer must answer the provider's e-mail. Without an answer in time, the refund fails.");
+        }
         Instant due = refund.nextRunAt();
         String when = due == null || !due.isAfter(reader.now()) ? "as soon as possible" : "on " + reader.time(due);
         String next = !refund.nextAction().equals("send")
@@ -118,6 +142,16 @@ record Summary(String known, String unknown, String next) {
                         next)
                 : new Summary(
                         amount + " has reached the provider, which has not confirmed it yet.", WHETHER_PAID, next);
+    }
+
+    /** From the provider's latest reply that showed the refund as pending. A webhook may be older than it seems. */
+    private static @Nullable BankDetailsWait bankDetailsWait(Story story) {
+        for (Observation seen : story.details().evidence().reversed()) {
+            if (seen.verified() && seen.outcome().equals("pending")) {
+                return BankDetailsWait.from(Objects.requireNonNullElse(seen.detail(), ""));
+            }
+        }
+        return null;
     }
 
     /** False only if the provider certainly carried out no send, and has reported no refund. */

@@ -1,8 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.refund.Money;
-import dev.refundfence.store.payment.OutsideMoney;
-import dev.refundfence.store.payment.OutsideMoney.StoredEntry;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
@@ -10,6 +9,7 @@ import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.query.RefundQueries.Background;
+import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +24,7 @@ final class Timeline {
 
     // Together these keep the page small. The operator API has everything.
     private static final int MOST_EVENTS = 60;
+    private static final int MOST_DECISIONS = 20;
     private static final int MOST_PAYLOADS = 8;
     private static final int LONGEST_PAYLOAD = 1_000;
 
@@ -47,7 +48,8 @@ final class Timeline {
     }
 
     /** Oldest first, and never empty. */
-    static List<Event> of(RefundDetails details, Background background, List<Event> others, Reader reader) {
+    static List<Event> of(
+            RefundDetails details, Standing standing, Background background, List<Event> others, Reader reader) {
         Timeline line = new Timeline(details, reader);
         Refund refund = details.refund();
         line.add(
@@ -62,7 +64,8 @@ final class Timeline {
             line.answer(evidence.get(i), i >= evidence.size() - MOST_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(line.events::add);
-        details.resolutions().forEach(line::decision);
+        standing.suspects().forEach(line::suspect);
+        line.events.addAll(decisions(details.resolutions()));
         details.approvals()
                 .forEach(decided -> line.add(
                         decided.at(),
@@ -80,8 +83,8 @@ final class Timeline {
         return line.shortened();
     }
 
-    /** What else has left the payment: the others of {@code ofPayment}, and money given back in other ways. */
-    static List<Event> others(RefundDetails details, List<Refund> ofPayment, List<StoredEntry> outside, Reader reader) {
+    /** The other refunds among {@code ofPayment}. */
+    static List<Event> others(RefundDetails details, List<Refund> ofPayment, Reader reader) {
         Timeline line = new Timeline(details, reader);
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
@@ -98,7 +101,6 @@ final class Timeline {
                                 + state);
             }
         }
-        outside.forEach(line::outside);
         return line.shortened();
     }
 
@@ -126,9 +128,6 @@ final class Timeline {
     }
 
     private void answer(Observation seen, boolean withPayload) {
-        if (seen.kind().equals("resolution")) {
-            return;
-        }
         String source = switch (seen.kind()) {
             case "event" -> "Message from " + provider + ": ";
             case "settlement" -> "In a settlement file that one of us brought: ";
@@ -158,32 +157,32 @@ final class Timeline {
         events.add(new Event(seen.receivedAt(), tone, source + Words.of("outcome", seen.outcome()), detail, payload));
     }
 
-    /** Money that left the same payment in another way. */
-    private void outside(StoredEntry stored) {
-        OutsideMoney.Entry entry = stored.entry();
-        if (entry.state() != OutsideMoney.State.OURS) {
-            Money money = entry.amount();
-            String amount = money == null ? "Amount unknown" : reader.money(money.minor(), money.currency());
-            add(
-                    stored.updatedAt(),
-                    "warn",
-                    Words.of("outside", entry.kind().word()),
-                    amount + " · " + entry.reference() + " · "
-                            + Words.of("outside", entry.state().word()));
+    private void suspect(PaymentBooks.Entry outflow) {
+        Instant since = outflow.since();
+        if (since != null && since.isAfter(details.refund().createdAt())) {
+            add(since, "warn", "Other money left this payment", Words.outflow(outflow, reader));
         }
     }
 
-    private void decision(Resolved decided) {
-        String what = "“" + Words.of("choice", decided.resolution()) + "”";
-        boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
-        add(
-                decided.proposedAt(),
-                "",
-                decided.proposedBy() + (alone ? " decided " : " proposed ") + what,
-                decided.reason() + " · Evidence: " + decided.evidence());
-        if (decided.approvedAt() != null) {
-            add(decided.approvedAt(), "", decided.approvedBy() + " approved " + what, null);
+    /** The newest decisions about a refund or a payment, the oldest of them first. */
+    static List<Event> decisions(List<Resolved> resolutions) {
+        List<Event> events = new ArrayList<>();
+        for (Resolved decided :
+                resolutions.subList(Math.max(0, resolutions.size() - MOST_DECISIONS), resolutions.size())) {
+            String what = "“" + Words.of("choice", decided.resolution()) + "”";
+            boolean alone = decided.appliedAt() != null && decided.approvedBy() == null;
+            String end = decided.status().equals("rejected") ? ", which was rejected" : "";
+            events.add(new Event(
+                    decided.proposedAt(),
+                    "",
+                    decided.proposedBy() + (alone ? " decided " : " proposed ") + what + end,
+                    decided.reason() + " · Evidence: " + decided.evidence(),
+                    ""));
+            if (decided.approvedAt() != null) {
+                events.add(new Event(decided.approvedAt(), "", decided.approvedBy() + " approved " + what, "", ""));
+            }
         }
+        return events;
     }
 
     private void change(Transition change) {

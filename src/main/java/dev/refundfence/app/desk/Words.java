@@ -4,6 +4,8 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals.Waiting;
@@ -61,6 +63,20 @@ final class Words {
                 : words[0] + " " + reader.money(Long.parseLong(words[1].replace(".", "")), words[2]);
     }
 
+    /** {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
+    public static String outflow(PaymentBooks.Entry outflow, Reader reader) {
+        Money amount = outflow.amount();
+        return (amount == null ? "Amount unknown" : reader.money(amount.minor(), amount.currency()))
+                + " · " + of("kind", outflow.kind().word())
+                + (outflow.kind() == Outflow.Kind.UNEXPLAINED ? "" : " " + outflow.reference())
+                + " · " + of("state", outflow.state().word());
+    }
+
+    /** For templates, which cannot call {@link #of}. */
+    public String word(String kind, String code) {
+        return of(kind, code);
+    }
+
     public String cause(String cause) {
         return of("cause", cause);
     }
@@ -78,6 +94,11 @@ final class Words {
     /** Whether this resolution is the usual one for this cause. */
     public boolean isUsual(String resolution, String cause) {
         return of("usual", cause).equals(resolution);
+    }
+
+    /** The operation key, or else which payment the entry is about. */
+    public static String name(WorkList.Item item) {
+        return Objects.requireNonNullElse(item.operationKey(), "payment " + item.paymentId());
     }
 
     /** A provider's configured name, with a capital. */

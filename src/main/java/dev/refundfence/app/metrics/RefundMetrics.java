@@ -48,8 +48,6 @@ class RefundMetrics implements MetricListener {
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
-        startAtZero("refund.excess");
-        startAtZero("refund.outside.unconfirmed");
         startAtZero("refund.key.expired");
         startAtZero("refund.sweep.started");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
@@ -79,8 +77,6 @@ class RefundMetrics implements MetricListener {
             case MetricEvent.Observed seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
             case MetricEvent.Moved moved -> onMoved(moved);
-            case MetricEvent.Exceeded exceeded -> count("refund.excess");
-            case MetricEvent.OutsideUnconfirmed unconfirmed -> count("refund.outside.unconfirmed");
             case MetricEvent.Swept swept -> count("refund.sweep.started");
         }
     }

@@ -7,11 +7,11 @@ import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.store.job.Holds;
-import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -215,7 +215,7 @@ class PaymentsController {
     }
 
     /**
-     * Money that left the payment elsewhere; the fields are those of {@link OutsideMoney.StoredEntry}.
+     * Money that left the payment elsewhere; the fields are those of {@link PaymentBooks.Entry}.
      *
      * @param amountMinor null with {@code currency} while the amount is unknown
      */
@@ -227,11 +227,9 @@ class PaymentsController {
             @Nullable String currency,
             long countedMinor,
             String source,
-            Instant createdAt,
-            Instant updatedAt) {
+            @Nullable Instant since) {
 
-        static OutsideAnswer of(OutsideMoney.StoredEntry stored) {
-            OutsideMoney.Entry entry = stored.entry();
+        static OutsideAnswer of(PaymentBooks.Entry entry) {
             Money amount = entry.amount();
             return new OutsideAnswer(
                     entry.kind().word(),
@@ -239,10 +237,9 @@ class PaymentsController {
                     entry.state().word(),
                     amount == null ? null : amount.minor(),
                     amount == null ? null : amount.currency(),
-                    stored.countedMinor(),
-                    entry.source(),
-                    stored.createdAt(),
-                    stored.updatedAt());
+                    entry.countedMinor(),
+                    entry.source().word(),
+                    entry.since());
         }
     }
 }

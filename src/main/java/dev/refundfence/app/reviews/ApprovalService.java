@@ -41,10 +41,8 @@ public final class ApprovalService {
     private final Approvals approvals;
     private final RefundIntake intake;
     private final WorkflowWaker waker;
-    private final Reviewers reviewers;
 
-    ApprovalService(Approvals approvals, RefundIntake intake, WorkflowWaker waker, Reviewers reviewers) {
-        this.reviewers = reviewers;
+    ApprovalService(Approvals approvals, RefundIntake intake, WorkflowWaker waker) {
         this.approvals = approvals;
         this.intake = intake;
         this.waker = waker;
@@ -82,10 +80,6 @@ public final class ApprovalService {
 
     /** Approves the refund as {@link Waiting#digest} covers it. For the role {@code approver}. */
     public void approve(RefundKey key, String digest, String operator) {
-        String asker = approvals.askerUnlessDecided(key, digest);
-        if (asker != null) {
-            reviewers.requireReviewer(asker);
-        }
         conclude(key, approvals.approve(key, digest, operator), "approved by " + operator);
     }
 
@@ -109,11 +103,17 @@ public final class ApprovalService {
             case CHANGED ->
                 throw new ProblemException(
                         OperatorProblem.APPROVAL_CHANGED,
-                        "look again: digest is not that of the refund as it would be sent");
+                        "look again: the refund is not as you saw it, or its payment has had other refunds since");
             case NOT_WAITING ->
                 throw new ProblemException(
                         OperatorProblem.APPROVAL_CHANGED,
                         "look again: the refund was decided or has ended, or it needs no approval");
+            case ROLE_MISSING ->
+                throw new ProblemException(OperatorProblem.ROLE_MISSING, "your roles do not allow this");
+            case AUTHOR_REMOVED ->
+                throw new ProblemException(
+                        OperatorProblem.AUTHOR_REMOVED,
+                        "whoever asked for it is no longer a reviewer; if it is right, a reviewer must ask anew");
             case OWN_REQUEST ->
                 throw new ProblemException(
                         OperatorProblem.OWN_REQUEST, "another person must approve what you asked for");

@@ -4,10 +4,11 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
+import dev.refundfence.store.review.Subject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -34,8 +33,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class BulkController {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BulkController.class);
 
     private final Reviews reviews;
     private final ReviewService service;
@@ -53,11 +50,11 @@ class BulkController {
 
     /**
      * The result for one refund. {@code status} is as in {@link ReviewService.Outcome}, or {@code refused} with the
-     * problem's code and detail.
+     * problem's code and detail. {@code operationKey} is null for a proposal about a payment.
      */
     record Result(
             String scope,
-            String operationKey,
+            @Nullable String operationKey,
             @Nullable Long id,
             String status,
             @Nullable String code,
@@ -66,19 +63,16 @@ class BulkController {
     @PostMapping("/reviews/resolutions")
     String resolve(HttpServletRequest request, Principal operator) {
         BulkResolutionBody body = RequestReader.readBody(request, BulkResolutionBody.class);
-        OperatorPage<BulkResolutionBody.Target> targets = body.select(reviews);
+        body.check(operator.getName());
         List<Result> results = new ArrayList<>();
-        for (BulkResolutionBody.Target target : targets.items()) {
+        for (Target target : body.refunds()) {
             results.add(decide(
                     target.scope(),
                     target.operationKey(),
                     null,
-                    () -> service.resolve(
-                            ReviewController.key(target.scope(), target.operationKey()),
-                            body.about(target),
-                            operator.getName())));
+                    () -> service.resolve(target.subject(), body.about(target), operator.getName())));
         }
-        return OperatorJson.write(new OperatorPage<>(results, targets.nextCursor()));
+        return OperatorJson.write(Map.of("items", results));
     }
 
     @GetMapping("/resolutions")
@@ -123,10 +117,9 @@ class BulkController {
     }
 
     private static Result decide(
-            String scope, String key, @Nullable Long id, Supplier<ReviewService.Outcome> decision) {
+            String scope, @Nullable String key, @Nullable Long id, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
-            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
             return new Result(scope, key, outcome.id(), outcome.status(), null, null);
         } catch (ProblemException refused) {
             return new Result(
@@ -146,65 +139,39 @@ class BulkController {
         return items;
     }
 
-    /** One decision about many refunds: those in {@code refunds}, or a page of the reviews with {@code reviewReason} at {@code provider}. */
+    /** A refund, and the version of it that the operator saw. */
+    record Target(String scope, String operationKey, String version) {
+
+        Subject subject() {
+            if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
+                throw StrictJson.invalid("refunds: each scope and operation_key must be as GET /reviews shows them");
+            }
+            return new Subject.OfRefund(ReviewController.key(scope, operationKey));
+        }
+    }
+
+    /** One decision about the listed refunds. There is no filter, because it could match one that the operator has not seen. */
     record BulkResolutionBody(
             @Nullable String resolution,
             @Nullable String evidence,
             @Nullable String reason,
-            @Nullable List<Target> refunds,
-            @Nullable String reviewReason,
-            @Nullable String provider,
-            @Nullable String cursor) {
+            List<Target> refunds) {
 
-        /** The fields of {@link ResolutionBody} that differ between refunds. */
-        record Target(
-                String scope,
-                String operationKey,
-                long attempt,
-                @Nullable String providerRefundId,
-                @Nullable Long movedMinor,
-                @Nullable String movedCurrency) {
-
-            static Target of(OpenReview review) {
-                return new Target(review.scope(), review.operationKey(), review.attempt(), null, null, null);
+        /** Validates the whole body, before anything is stored. */
+        void check(String operator) {
+            for (Target target : checked("refunds", refunds)) {
+                ResolutionBody single = about(target);
+                if (!single.wanted().isAllowedInBulk()) {
+                    throw new ProblemException(
+                            OperatorProblem.NOT_IN_BULK,
+                            "resolution: " + resolution + " rests on facts of its own; decide each by itself");
+                }
+                single.proposal(target.subject(), operator);
             }
-        }
-
-        /** Validates the whole body before anything is stored, and returns the selected refunds. */
-        OperatorPage<Target> select(Reviews reviews) {
-            if (refunds == null ? reviewReason == null : reviewReason != null || provider != null || cursor != null) {
-                throw StrictJson.invalid("give either refunds, or review_reason with an optional provider and cursor");
-            }
-            if (refunds != null) {
-                checked("refunds", refunds).forEach(this::check);
-                return new OperatorPage<>(refunds, null);
-            }
-            // Validate the decision even if no review matches.
-            check(new Target("", "", 0, null, null, null));
-            OperatorPage<OpenReview> page = OperatorPage.of(
-                    reviews.open(
-                            new Reviews.Page(reviewReason, provider, OperatorPage.mark(cursor), Reviews.LONGEST_PAGE)),
-                    Reviews.LONGEST_PAGE,
-                    last -> OperatorPage.cursor(new PageCursor(last.since(), last.id())));
-            return new OperatorPage<>(page.items().stream().map(Target::of).toList(), page.nextCursor());
         }
 
         ResolutionBody about(Target target) {
-            return new ResolutionBody(
-                    resolution,
-                    target.attempt(),
-                    evidence,
-                    reason,
-                    target.providerRefundId(),
-                    target.movedMinor(),
-                    target.movedCurrency());
-        }
-
-        private void check(Target target) {
-            ResolutionBody body = about(target);
-            body.seenAttempt();
-            body.moved();
-            body.grounds();
+            return new ResolutionBody(resolution, target.version(), evidence, reason, null, null, null, null, null);
         }
     }
 }

@@ -5,7 +5,6 @@ import dev.refundfence.app.RateLimits;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.RefundsProperties.Operator;
 import dev.refundfence.app.WorkflowWaker;
-import dev.refundfence.app.reviews.ReviewService.FourEyes;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictQuery;
@@ -13,7 +12,6 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Reviews;
 import io.github.bucket4j.TimeMeter;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -52,14 +50,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    ReviewService reviewService(
-            RefundsProperties properties,
-            Reviews reviews,
-            Resolutions resolutions,
-            WorkflowWaker waker,
-            Reviewers reviewers) {
-        return new ReviewService(
-                reviews, resolutions, new FourEyes(properties.review().fourEyesAbove()), waker, reviewers);
+    ReviewService reviewService(Resolutions resolutions, WorkflowWaker waker) {
+        return new ReviewService(resolutions, waker, Resolutions.Manner.SINGLY);
     }
 
     @Bean
@@ -109,11 +101,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                                 HttpMethod.POST,
                                 "/operator/v1/refunds",
                                 "/operator/v1/reviews/**",
+                                "/operator/v1/payments/*/*/resolutions",
                                 "/operator/v1/settlements/**")
                         .hasAuthority("reviewer")
                         .requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/approvals/*/*/reject",
+                                "/operator/v1/resolutions/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",
                                 "/operator/v1/refunds/*/*/unwedge")

@@ -22,11 +22,18 @@ enum OperatorProblem implements ProblemCode {
     REVIEW_CHANGED(409, "Review changed"),
     AUTHOR_REMOVED(409, "Author removed"),
     APPROVAL_CHANGED(409, "Approval changed"),
+    NOT_APPLICABLE(409, "Not applicable"),
+    NOT_IN_BULK(409, "Not in bulk"),
+    OUTFLOW_COUNTS(409, "Outflow counts"),
+    MAY_BE_PAID(409, "May be paid"),
+    PAYMENT_DISPUTED(409, "Payment disputed"),
+    LOOK_UP_FIRST(409, "Look up first"),
     TOO_EARLY(409, "Too early"),
     KEY_TOO_OLD(409, "Key too old"),
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
     PROVIDER_UNKNOWN(409, "Provider unknown"),
     DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
+    PAUSE_CHANGED(409, "Pause changed"),
     DATABASE_CHANGED(409, "Database changed"),
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 

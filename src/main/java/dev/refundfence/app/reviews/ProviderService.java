@@ -9,6 +9,7 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ServerIdentity;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,19 +30,26 @@ public final class ProviderService {
         this.rateLimits = rateLimits;
     }
 
-    /** Pauses or resumes sends. Does not resume on a new database server. */
-    public void setPaused(String provider, boolean paused, String reason, String operator) {
-        change(provider, new ControlsBody(paused, null, null, reason), operator);
+    public void pause(String provider, String reason, String operator) {
+        change(provider, new ControlsBody(true, null, null, null, reason), operator);
+    }
+
+    /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not resume on a new database server. */
+    public void resume(String provider, Instant seen, String reason, String operator) {
+        change(provider, new ControlsBody(false, null, null, seen.toString(), reason), operator);
     }
 
     ProviderControl change(String provider, ControlsBody body, String operator) {
-        known(provider);
+        ProviderControl before = known(provider);
         ProviderControl.Change change = body.change();
         ProviderControl.By by = new ProviderControl.By(operator, body.why());
         if (body.isResume()) {
-            settleServer(provider, body, by);
+            settleServer(before, body, by);
         }
         ProviderControl changed = controls.change(provider, change, by);
+        if (changed == null) {
+            throw pauseChanged();
+        }
         rateLimits.apply(changed);
         LOG.info("Controls of {} changed by {}: {}", provider, by.who(), changed);
         return changed;
@@ -49,12 +57,16 @@ public final class ProviderService {
 
     // On a new server, begin-call refuses sends anyway. Adopting it confirms that an operator has checked what the
     // failover lost.
-    private void settleServer(String provider, ControlsBody body, ProviderControl.By by) {
+    private void settleServer(ProviderControl before, ControlsBody body, ProviderControl.By by) {
         if (body.adoptsServer()) {
             // A restore on the same server cannot be detected, so the operator must have paused sends first.
-            if (!server.isNew() && !controls.of(provider).sendsPaused()) {
+            if (!server.isNew() && !before.sendsPaused()) {
                 throw StrictJson.invalid("new_database: sends go on, and the database is on the server that we know;"
                         + " if an older state was restored, pause sends first");
+            }
+            // An adoption lifts pauses too, and cannot be undone.
+            if (before.hasUnseenPause(body.seen())) {
+                throw pauseChanged();
             }
             LOG.warn("the database is adopted; {} refunds are looked up before they are sent", server.adopt(by));
         } else if (server.isNew()) {
@@ -63,6 +75,13 @@ public final class ProviderService {
                     "the database is on another server, which may lack what was committed last: resume with"
                             + " new_database (--new-database) once that is settled");
         }
+    }
+
+    private static ProblemException pauseChanged() {
+        return new ProblemException(
+                OperatorProblem.PAUSE_CHANGED,
+                "changed_at is missing or not that of the present pause: read the provider's controls, see why sends"
+                        + " are paused, and repeat their changed_at");
     }
 
     // A provider that is no longer configured may still be paused, and must remain resumable.

@@ -10,6 +10,7 @@ import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.security.core.Authentication;
@@ -77,11 +78,15 @@ class ProvidersController {
                 now.changedAt()));
     }
 
-    /** The controls to change, and the reason. With {@code newDatabase}, a resume adopts the new database server. */
+    /**
+     * The controls to change, and the reason. A resume repeats the {@code changedAt} of the pause that it lifts. With
+     * {@code newDatabase}, it adopts the new database server.
+     */
     record ControlsBody(
             @Nullable Boolean sendsPaused,
             @Nullable Double callsPerSecond,
             @Nullable Boolean newDatabase,
+            @Nullable String changedAt,
             @Nullable String reason) {
 
         // The column has three decimal places. The maximum is far above any provider's limit.
@@ -99,7 +104,16 @@ class ProvidersController {
             if (adoptsServer() && !isResume()) {
                 throw StrictJson.invalid("new_database goes with \"sends_paused\": false only");
             }
-            return new Change(sendsPaused, callsPerSecond);
+            return new Change(sendsPaused, callsPerSecond, seen());
+        }
+
+        @Nullable
+        Instant seen() {
+            try {
+                return changedAt == null ? null : Instant.parse(changedAt);
+            } catch (DateTimeParseException invalid) {
+                throw StrictJson.invalid("changed_at must be a time, as the provider's controls show it");
+            }
         }
 
         boolean isResume() {

@@ -13,9 +13,11 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Orphans.Orphan;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.store.review.Subject;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
 import java.security.Principal;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The review API. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
 @RestController
@@ -56,19 +59,31 @@ class ReviewController {
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.limit(limit);
-        List<OpenReview> items = reviews.open(new Reviews.Page(reason, provider, OperatorPage.mark(cursor), pageSize));
-        return OperatorJson.write(
-                OperatorPage.of(items, pageSize, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id()))));
+        Reviews.Page wanted = new Reviews.Page(reason, provider, OperatorPage.mark(cursor), pageSize);
+        // The list is read again after the versions, so that a version is not newer than what is shown with it.
+        Map<Subject, String> versions = new HashMap<>();
+        reviews.open(wanted).forEach(review -> versions.computeIfAbsent(review.subject(), this::version));
+        OperatorPage<OpenReview> page = OperatorPage.of(
+                reviews.open(wanted), pageSize, last -> OperatorPage.cursor(new PageCursor(last.since(), last.id())));
+        List<ObjectNode> items = new ArrayList<>();
+        for (OpenReview review : page.items()) {
+            String version = versions.computeIfAbsent(review.subject(), this::version);
+            items.add(OperatorJson.merge(review, Map.of("version", version)));
+        }
+        return OperatorJson.write(new OperatorPage<>(items, page.nextCursor()));
+    }
+
+    private String version(Subject subject) {
+        return service.standing(subject).version();
     }
 
     @GetMapping("/refunds/{scope}/{operationKey}")
     String show(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
-        RefundDetails details = refunds.details(key);
-        if (details == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
-        }
-        return OperatorJson.write(details);
+        // First, so that the version is never newer than what is shown with it.
+        StandingAnswer standing = StandingAnswer.of(service.standing(new Subject.OfRefund(key)));
+        RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
+        return OperatorJson.write(OperatorJson.merge(details, standing));
     }
 
     @GetMapping("/orphans")
@@ -98,11 +113,10 @@ class ReviewController {
             @PathVariable String scope,
             @PathVariable String operationKey,
             HttpServletRequest request,
-            Principal operator)
-            throws IOException {
+            Principal operator) {
         ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
-        ReviewService.Outcome outcome = service.resolve(key(scope, operationKey), body, operator.getName());
-        LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, operationKey, outcome.status());
+        ReviewService.Outcome outcome =
+                service.resolve(new Subject.OfRefund(key(scope, operationKey)), body, operator.getName());
         return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
     }
 
@@ -113,8 +127,15 @@ class ReviewController {
     String approve(@PathVariable String id, HttpServletRequest request, Principal operator) {
         String effect = RequestReader.readBody(request, ApprovalBody.class).effect();
         ReviewService.Outcome outcome = service.approve(OperatorPage.number("id", id), effect, operator.getName());
-        LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return OperatorJson.write(outcome);
+    }
+
+    record RejectionBody(@Nullable String reason) {}
+
+    @PostMapping("/resolutions/{id}/reject")
+    String reject(@PathVariable String id, HttpServletRequest request, Principal operator) {
+        String reason = RequestReader.readBody(request, RejectionBody.class).reason();
+        return OperatorJson.write(service.reject(OperatorPage.number("id", id), reason, operator.getName()));
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */

@@ -1,180 +1,90 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.ExpectedVersion;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
-import dev.refundfence.store.review.ResolutionAnswer.Ambiguous;
-import dev.refundfence.store.review.ResolutionAnswer.Applied;
-import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
-import dev.refundfence.store.review.ResolutionAnswer.NotFound;
-import dev.refundfence.store.review.ResolutionAnswer.OwnResolution;
-import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
-import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.ProposalSummary;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Applies or proposes resolutions under the four-eyes rule, and wakes the workflow afterwards. Thread-safe. */
+/**
+ * Passes operators' decisions to {@link Resolutions}, which checks them, and wakes the refund's workflow afterwards. Refusals are thrown
+ * as {@link ProblemException}. Thread-safe.
+ */
 public final class ReviewService {
 
-    private final Reviews reviews;
+    private static final Logger LOG = LoggerFactory.getLogger(ReviewService.class);
+
     private final Resolutions resolutions;
-    private final FourEyes fourEyes;
     private final WorkflowWaker waker;
-    private final Reviewers reviewers;
+    private final Resolutions.Manner manner;
 
-    ReviewService(
-            Reviews reviews, Resolutions resolutions, FourEyes fourEyes, WorkflowWaker waker, Reviewers reviewers) {
-        this.reviewers = reviewers;
-        this.reviews = reviews;
+    ReviewService(Resolutions resolutions, WorkflowWaker waker, Resolutions.Manner manner) {
         this.resolutions = resolutions;
-        this.fourEyes = fourEyes;
         this.waker = waker;
+        this.manner = manner;
     }
 
-    /** Returns this service without thresholds, because many small refunds add up to a large sum. */
+    /** This service, for a request that decides many refunds. */
     public ReviewService forBulk() {
-        return new ReviewService(reviews, resolutions, new FourEyes(Map.of()), waker, reviewers);
+        return new ReviewService(resolutions, waker, Resolutions.Manner.IN_BULK);
     }
 
-    /** {@code status}: {@code applied} or {@code awaiting_approval}. */
+    /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
-    /** Whether a second operator must approve this resolution for this amount in minor units. */
-    public boolean needsApproval(Resolution resolution, long minor, String currency) {
-        return fourEyes.areNeeded(resolution, minor, currency);
+    public Standing standing(Subject subject) {
+        Standing standing = resolutions.standing(subject);
+        if (standing == null) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
+        }
+        return standing;
     }
 
-    /** The caller checks the operator's role. Refusals are thrown as {@link ProblemException}. */
-    public Outcome resolve(RefundKey key, ResolutionBody body, String operator) {
-        long attempt = body.seenAttempt();
-        // Rejects an unknown resolution before the refund is read.
-        body.wanted();
-        Reviews.Snapshot standing = reviews.snapshot(key);
-        if (standing == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
-        }
-        Proposal.Moved moved = body.moved();
-        Proposal proposal = new Proposal(
-                new ExpectedVersion(standing.seen().jobId(), standing.seen().state(), new Attempt(attempt)),
-                body.wanted(),
-                body.grounds(),
-                moved,
-                operator);
-        Long movedMinor = moved == null ? null : moved.minor();
-        long minor = Math.max(standing.amountMinor(), movedMinor == null ? 0 : movedMinor);
-        // The threshold cannot be compared with an amount in another currency.
-        boolean foreign = body.movedCurrency() != null && !body.movedCurrency().equals(standing.currency());
-        return toOutcome(
-                foreign || fourEyes.areNeeded(proposal.resolution(), minor, standing.currency())
-                        ? resolutions.propose(proposal)
-                        : resolutions.applyAlone(proposal));
+    public Outcome resolve(Subject subject, ResolutionBody body, String operator) {
+        return outcome(resolutions.propose(body.proposal(subject, operator), manner));
     }
 
     /** {@code effect} is the effect on the money, as it was shown to the approver. */
     public Outcome approve(long id, String effect, String operator) {
-        List<ProposalSummary> found = reviews.proposals(List.of(id));
-        if (found.isEmpty()) {
-            return toOutcome(new NotFound());
-        }
-        String proposed = found.getFirst().effect();
-        if (!proposed.equals(effect)) {
-            throw new ProblemException(
-                    OperatorProblem.REVIEW_CHANGED,
-                    "look again: the effect of proposal " + id + " is '" + proposed + "', not the one you approved");
-        }
-        if (!reviews.isApplied(id)) {
-            reviewers.requireReviewer(found.getFirst().proposedBy());
-        }
-        return toOutcome(resolutions.approve(id, operator));
+        return outcome(resolutions.approve(id, effect, operator, manner));
     }
 
-    private Outcome toOutcome(ResolutionAnswer answer) {
-        return switch (answer) {
-            case Applied applied -> wake(applied.id(), applied.status().jobId());
-            case AlreadyApplied applied -> wake(applied.id(), applied.status().jobId());
-            case AwaitingApproval waiting -> new Outcome(waiting.id(), "awaiting_approval");
-            case ReviewChanged now ->
-                throw new ProblemException(
-                        OperatorProblem.REVIEW_CHANGED,
-                        "look again: the refund is " + now.state().word() + " at attempt "
-                                + now.attempt().number() + ", or a newer proposal was made"
-                                + ", or new evidence has not been evaluated yet, or a failed refund"
-                                + " lacks the provider's own proof of that success, or (paid_another_way) it is not owed:"
-                                + " it was refused at acceptance, is paid already, or its provider may be paying it");
-            case TooEarly early ->
-                throw new ProblemException(
-                        OperatorProblem.TOO_EARLY,
-                        "a send may still be carried out; decide after " + early.retryAfter(),
-                        early.retryAfter());
-            case KeyTooOld old ->
-                throw new ProblemException(
-                        OperatorProblem.KEY_TOO_OLD,
-                        "the provider may have forgotten the key: a send now could be a second refund");
-            case Ambiguous taken ->
-                throw new ProblemException(
-                        OperatorProblem.PROVIDER_REFUND_ID_TAKEN,
-                        "the provider's refund of that id belongs to another refund or payment");
-            case ResolutionAnswer.OtherMoneyMoved(Money moved) ->
-                throw new ProblemException(
-                        OperatorProblem.MOVED_MINOR_INVALID,
-                        "the provider says that " + moved + " moved: give moved_minor " + moved.minor()
-                                + " and moved_currency " + moved.currency() + " (--moved, --moved-currency)");
-            case ResolutionAnswer.LookUpFirst lost ->
-                throw new ProblemException(
-                        OperatorProblem.DATABASE_CHANGED,
-                        "the database changed servers and may have lost a send: once it is resumed with --new-database, use look_up_again first");
-            case ResolutionAnswer.ProviderUnknown(String name) ->
-                throw new ProblemException(
-                        OperatorProblem.PROVIDER_UNKNOWN,
-                        "the refund's provider is not configured here: set or enable refunds.providers." + name);
-            case OwnResolution own ->
-                throw new ProblemException(
-                        OperatorProblem.OWN_RESOLUTION, "another person must approve what you proposed");
-            case NotFound none ->
-                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no resolution of this id");
+    public Outcome reject(long id, @Nullable String reason, String operator) {
+        return outcome(resolutions.reject(id, ResolutionBody.text("reason", reason), operator));
+    }
+
+    private Outcome outcome(ResolutionAnswer answer) {
+        Outcome outcome = switch (answer) {
+            case ResolutionAnswer.Applied applied -> {
+                // Also for a repeat: the first request may have ended in an unknown COMMIT.
+                if (applied.jobId() != null) {
+                    waker.wake(applied.jobId());
+                }
+                yield new Outcome(applied.id(), "applied");
+            }
+            case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
+            case ResolutionAnswer.Rejected(long id) -> new Outcome(id, "rejected");
+            case ResolutionAnswer.Refused refused -> throw problem(refused);
         };
+        LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
+        return outcome;
     }
 
-    private Outcome wake(long id, long jobId) {
-        waker.wake(jobId);
-        return new Outcome(id, "applied");
-    }
-
-    /**
-     * Decides whether a second operator must approve.
-     *
-     * @param above the largest amount in minor units that one operator may decide alone, by currency; zero if unlisted
-     */
-    record FourEyes(Map<String, Long> above) {
-
-        FourEyes {
-            // Spring lower-cases keys from environment variables.
-            above = above.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(
-                            entry -> entry.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
-        }
-
-        /** {@code minor} is the larger of the ordered amount and the amount reported as moved. */
-        boolean areNeeded(Resolution resolution, long minor, String currency) {
-            return switch (resolution) {
-                case LOOK_UP_AGAIN -> false;
-                case SEND_AGAIN, PAID_ANOTHER_WAY -> true;
-                case CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED, DISMISS -> minor > above.getOrDefault(currency, 0L);
-            };
-        }
+    /** A refusal as the API and the desk report it. */
+    public static ProblemException problem(ResolutionAnswer.Refused refused) {
+        ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
+                ? RequestProblem.NOT_FOUND
+                : OperatorProblem.valueOf(refused.obstacle().name());
+        Duration retryAfter = refused.retryAfter();
+        return retryAfter == null
+                ? new ProblemException(code, refused.detail())
+                : new ProblemException(code, refused.detail(), retryAfter);
     }
 }

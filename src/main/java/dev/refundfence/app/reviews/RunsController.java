@@ -5,6 +5,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.query.RefundQueries;
@@ -56,9 +57,11 @@ class RunsController {
         if (refunds.find(key) == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
-        actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, key, null, why));
+        RefundRequest refund = refunds.request(key);
+        var about = OperatorActions.About.refund(key, refund.amount());
+        actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
         try {
-            boolean ended = runs.replace(refunds.request(key), operator.getName() + ": " + why);
+            boolean ended = runs.replace(refund, operator.getName() + ": " + why);
             LOG.info("The run of {} was replaced by {}", key, operator.getName());
             return OperatorJson.write(new Unwedged(operationKey, ended));
         } catch (WorkflowServiceException unavailable) {

@@ -68,6 +68,8 @@ final class AdyenReport extends Report {
         return switch (type) {
             case "refunded", "refundedexternally" -> line(row, Status.SUCCEEDED, "gross debit (gc)", at);
             case "refundedreversed", "refundfailed" -> line(row, Status.RETURNED, "gross credit (gc)", at);
+            case "chargeback", "secondchargeback" -> line(row, Status.CHARGEBACK, "gross debit (gc)", at);
+            case "chargebackreversed" -> line(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
             default -> null;
         };
     }
@@ -84,14 +86,16 @@ final class AdyenReport extends Report {
         if (row.text(amount).startsWith("-")) {
             throw Fields.wrong(row, amount, "without a sign");
         }
+        String batch = String.join("", Fields.ids(row, "batch number"));
         return new SettlementLine(
                 row.number(),
-                Fields.key(row, "modification merchant reference"),
+                status.isOfDispute() ? null : Fields.key(row, "modification merchant reference"),
                 Fields.id(row, "modification reference"),
                 Fields.decimal(row, amount, "gross currency"),
                 status,
                 Fields.ids(row, "psp reference"),
-                String.join("", Fields.ids(row, "batch number")),
+                // One batch can have a dispute's first and second chargeback.
+                row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);
     }

@@ -5,7 +5,9 @@ import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.SettlementLine.Status;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Our own form, for a provider whose reports have no reader. */
 final class PlainReport extends Report {
@@ -28,7 +30,15 @@ final class PlainReport extends Report {
                 row.optional("provider_key"),
                 Fields.id(row, "provider_refund_id"),
                 new Money(minor(row), row.text("currency")),
-                SettlementLine.Status.of(row.text("status")));
+                status(row));
+    }
+
+    /** The form names no payment, so it cannot show a chargeback. */
+    private static Status status(CsvRow row) {
+        return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
+                .filter(status -> status.word().equals(row.text("status")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
     }
 
     private static long minor(CsvRow row) {

@@ -33,7 +33,7 @@ abstract class Report {
         this.account = account;
     }
 
-    /** Null if the row is not about a refund. */
+    /** Null if the row is about neither a refund nor a chargeback. */
     abstract @Nullable SettlementLine read(CsvRow row);
 
     /** Throws if a totals row contradicts the rows above it. It may have fewer columns than the header. */

@@ -59,6 +59,8 @@ final class StripeReport extends Report {
         return switch (row.text("reporting_category")) {
             case "refund" -> line(row, Status.SUCCEEDED, at);
             case "refund_failure" -> line(row, Status.RETURNED, at);
+            case "dispute" -> line(row, Status.CHARGEBACK, at);
+            case "dispute_reversal" -> line(row, Status.CHARGEBACK_REVERSED, at);
             default -> null;
         };
     }
@@ -73,24 +75,36 @@ final class StripeReport extends Report {
         }
     }
 
-    private static SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
+    private @Nullable SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
+        boolean ofDispute = status.isOfDispute();
+        // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
+        if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
+            return null;
+        }
         String id = Fields.id(row, "source_id");
         // Another kind of id together with our key would be evidence of a second payout.
-        if (!id.startsWith("re_") && !id.startsWith("pyr_")) {
+        if (!ofDispute && !id.startsWith("re_") && !id.startsWith("pyr_")) {
             throw Fields.wrong(row, "source_id", "a refund's id, which begins with re_ or pyr_");
         }
         Money settled = Fields.decimal(row, "gross", "currency");
-        if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED)) {
-            throw Fields.wrong(row, "gross", "negative for a refund and positive for a refund_failure");
+        if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
+            throw Fields.wrong(
+                    row,
+                    "gross",
+                    ofDispute
+                            ? "negative for a dispute and positive for a dispute_reversal"
+                            : "negative for a refund and positive for a refund_failure");
         }
+        // A charge's id alone would make the dispute look like that of somebody else's payment.
+        boolean namesNoPayment = ofDispute && !csv.header().contains("payment_intent_id");
         boolean onlySettled = row.optional("customer_facing_amount") == null;
         return new SettlementLine(
                 row.number(),
-                Fields.key(row, KEY),
+                ofDispute ? null : Fields.key(row, KEY),
                 id,
                 onlySettled ? settled : Fields.decimal(row, "customer_facing_amount", "customer_facing_currency"),
                 status,
-                Fields.ids(row, "payment_intent_id", "charge_id"),
+                namesNoPayment ? List.of() : Fields.ids(row, "payment_intent_id", "charge_id"),
                 String.join("", Fields.ids(row, "balance_transaction_id")),
                 onlySettled,
                 at);

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wakes or restarts the workflows of refunds that are overdue or have contradicting evidence. Instances need no
+ * Wakes or restarts the workflows of refunds that are overdue. Instances need no
  * coordination: waking is idempotent, and the fence decides which run may act.
  *
  * <p>A pass normally reads one page, because in a backlog most overdue refunds are queued at a gate, where waking does
@@ -54,7 +54,7 @@ public final class Sweep {
     private final Predicate<Overdue> wake;
     private final Runnable match;
 
-    /** Wakes refunds that have been due, or whose evidence has waited, for longer than {@code after}. */
+    /** Wakes refunds that have been due for longer than {@code after}. */
     public Sweep(OverdueRefunds overdueRefunds, WorkflowClient client, Duration after, Duration lease) {
         this(
                 () -> page(overdueRefunds, after),
@@ -102,12 +102,8 @@ public final class Sweep {
                         && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED);
     }
 
-    // Overdue refunds come first, so that new evidence never delays them.
     private static List<Overdue> page(OverdueRefunds overdueRefunds, Duration after) {
-        return Stream.of(
-                        overdueRefunds.overdue(PAGE, after),
-                        overdueRefunds.contradicted(PAGE, after),
-                        overdueRefunds.noLongerHeld(PAGE))
+        return Stream.of(overdueRefunds.overdue(PAGE, after), overdueRefunds.noLongerHeld(PAGE))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,11 +1,12 @@
 package dev.refundfence.app.sweep;
 
-import dev.refundfence.activity.OutsideCalls;
+import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.app.RefundsProperties;
 import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.inbox.OutsideLookUps;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.OverdueRefunds;
 import io.temporal.client.WorkflowClient;
@@ -34,15 +35,16 @@ class SweepConfiguration {
     }
 
     @Bean
-    OutsideSweep outsideSweep(
+    OutflowSweep outflowSweep(
             Transactions transactions,
             Providers providers,
             RateLimitedClaims rateLimit,
             WorkflowWaker waker,
             RefundsProperties properties) {
-        OutsideLookUps lookUps = new OutsideLookUps(transactions, properties.lease());
-        return new OutsideSweep(
-                new OutsideCalls(lookUps, providers, rateLimit::takeCall, waker::wake), providers.names());
+        OutflowLookUps lookUps = new OutflowLookUps(transactions, properties.lease());
+        return new OutflowSweep(
+                new OutflowCalls(lookUps, new EvidenceInbox(transactions), providers, rateLimit::takeCall, waker::wake),
+                providers.names());
     }
 
     @Bean

@@ -72,6 +72,7 @@ class WebhookController {
                 }
                 stored.wake().forEach(waker::wake);
             }
+            case WebhookMessage.Hinted hinted -> inbox.store(endpoint.source(), hinted.hint());
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
         return ResponseEntity.noContent().build();

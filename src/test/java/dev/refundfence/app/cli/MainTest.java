@@ -3,6 +3,7 @@ package dev.refundfence.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.store.operations.BookAudit.BookDifference;
+import dev.refundfence.store.review.Resolution;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -63,9 +64,22 @@ class MainTest {
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
         var differences = List.of(new BookDifference("reserved_minor", "payment shop/p", 15, 1));
 
-        assertThat(new Verify().report(List.of(), new PrintWriter(out))).isEqualTo(ExitStatus.DONE);
-        assertThat(new Verify().report(differences, new PrintWriter(out))).isEqualTo(ExitStatus.WRONG);
-        assertThat(out.toString()).contains("payment shop/p: reserved_minor is 1, recomputed 15");
+        assertThat(new Verify().report(new Verify.Findings(List.of(), 3), new PrintWriter(out)))
+                .isEqualTo(ExitStatus.DONE);
+        assertThat(new Verify().report(new Verify.Findings(differences, 0), new PrintWriter(out)))
+                .isEqualTo(ExitStatus.WRONG);
+        assertThat(out.toString())
+                .contains(
+                        "payment shop/p: reserved_minor is 1, recomputed 15",
+                        "open cases: 3; see",
+                        "Only a settlement file");
+    }
+
+    @Test
+    void help_of_resolve_explains_every_resolution() {
+        assertThat(run("review", "resolve", "--help")).isEqualTo(ExitStatus.DONE);
+        assertThat(Resolution.values())
+                .allSatisfy(resolution -> assertThat(out.toString()).contains("  " + resolution.word() + "  "));
     }
 
     @Test

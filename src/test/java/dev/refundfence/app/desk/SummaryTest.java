@@ -2,9 +2,13 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.BankDetailsWait;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks.Entry;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundQueries.Background;
+import dev.refundfence.store.review.Standing;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -18,13 +22,14 @@ class SummaryTest {
 
     @Test
     void after_a_lost_dispute_no_payment_is_invited() {
-        Story declined = story("failed", "card_closed", false);
-        Story lost = story("failed", "dispute_lost", false);
+        Summary lost = Summary.of(story("failed", "dispute_lost", false, List.of(lost(1500))), READER);
+        Summary partly = Summary.of(story("failed", "card_closed", false, List.of(lost(1499))), READER);
 
-        assertThat(Summary.of(declined, READER).next()).contains("still owed");
-        assertThat(declined.offered()).isNotEmpty();
-        assertThat(Summary.of(lost, READER).next()).doesNotContain("still owed");
-        assertThat(lost.offered()).isEmpty();
+        assertThat(Summary.of(story("failed", "card_closed", false), READER).next())
+                .contains("still owed");
+        assertThat(lost.known()).contains("probably has the money");
+        assertThat(partly.known()).contains("may have paid it").doesNotContain("probably");
+        assertThat(lost.next() + partly.next()).doesNotContain("still owed");
     }
 
     @Test
@@ -47,11 +52,49 @@ class SummaryTest {
         assertThat(story.differingLine().amountMinor()).isEqualTo(9);
     }
 
+    @Test
+    void while_the_provider_waits_for_bank_details_the_customer_is_told_so_with_the_date() {
+        Observation waits = pending(new BankDetailsWait(Instant.parse("2027-02-06T04:26:40Z")).reason(), true);
+
+        assertThat(known(waits)).endsWith("waits for the customer's bank details until 6 Feb 2027, 04:26.");
+        assertThat(known(pending(new BankDetailsWait(null).reason(), true))).endsWith("bank details.");
+        assertThat(known(waits, pending("pending", false))).as("a late webhook").contains("bank details");
+        assertThat(known(waits, pending("processing", true))).doesNotContain("bank details");
+    }
+
+    private static String known(Observation... evidence) {
+        return Summary.of(story("ready", null, false, evidence), READER).known();
+    }
+
+    private static Observation pending(String reason, boolean verified) {
+        String kind = verified ? "reconcile" : "event";
+        return new Observation(1, kind, null, "pending", reason, "re_1", null, 1500L, "EUR", verified, false, NOW, "");
+    }
+
     private static Observation observation(String kind, long minor, boolean verified) {
         return new Observation(1, kind, null, "mismatch", null, "re_1", null, minor, "EUR", verified, false, NOW, "");
     }
 
+    private static Entry lost(long minor) {
+        return new Entry(
+                1,
+                Outflow.Kind.DISPUTE,
+                "dp_1",
+                Outflow.State.CONFIRMED,
+                null,
+                minor,
+                null,
+                Outflow.Source.EVENT,
+                false,
+                NOW);
+    }
+
     private static Story story(String state, String failure, boolean mayHaveLostSend, Observation... evidence) {
+        return story(state, failure, mayHaveLostSend, List.of(), evidence);
+    }
+
+    private static Story story(
+            String state, String failure, boolean mayHaveLostSend, List<Entry> suspects, Observation... evidence) {
         var refund = new RefundDetails.Refund(
                 "key", "shop", "pay", "stripe", 1500, null, null, "EUR", state, "send", 0, null, null, failure, "k",
                 null, null, null, NOW, NOW, NOW, null);
@@ -59,6 +102,7 @@ class SummaryTest {
                 new RefundDetails(refund, List.of(), List.of(evidence), List.of(), List.of(), null, null, List.of());
         return new Story(
                 details,
+                new Standing("v", List.of(), List.of(), suspects, List.of(), false, List.of(), null),
                 new Background(null, null, null, null, null),
                 null,
                 false,

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.reviews.ResolutionBody;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
@@ -26,23 +28,24 @@ class WordsTest {
     private static final Reader READER = new Reader("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void every_review_reason_and_resolution_has_its_words() {
+    void every_reason_resolution_and_outflow_has_its_words() {
         Set<String> keys = ResourceBundle.getBundle("desk.words", Locale.ROOT).keySet();
 
         for (ReviewReason reason : ReviewReason.values()) {
             assertThat(keys).contains("cause." + reason.word(), "about." + reason.word(), "advice." + reason.word());
         }
+        for (CaseReason reason : CaseReason.values()) {
+            assertThat(keys).contains("cause." + reason.word(), "about." + reason.word(), "advice." + reason.word());
+        }
+        assertThat(Outflow.Kind.values()).allSatisfy(kind -> assertThat(keys).contains("kind." + kind.word()));
+        assertThat(Outflow.State.values()).allSatisfy(state -> assertThat(keys).contains("state." + state.word()));
+        assertThat(Outflow.Source.values())
+                .allSatisfy(source -> assertThat(keys).contains("source." + source.word()));
         for (Resolution resolution : Resolution.values()) {
             assertThat(keys)
                     .contains(
                             "choice." + resolution.word(), "money." + resolution.word(), "books." + resolution.word());
         }
-    }
-
-    @Test
-    void an_unapproved_transfer_can_be_dismissed_and_offers_no_send() {
-        assertThat(Choice.offeredFor(ReviewReason.TRANSFER_UNAPPROVED.word()))
-                .containsExactly(Resolution.PAID_ANOTHER_WAY, Resolution.DISMISS);
     }
 
     @ParameterizedTest
@@ -96,6 +99,6 @@ class WordsTest {
     }
 
     private static ResolutionBody paid(String amount, String currency) {
-        return new DecideController.Form("confirm_succeeded", "e", "r", amount, currency, "re_1").body(1, "EUR");
+        return new DecisionForm("confirm_succeeded", "v", "e", "r", amount, currency, "re_1", "").body("EUR");
     }
 }

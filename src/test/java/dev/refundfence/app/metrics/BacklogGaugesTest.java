@@ -9,7 +9,6 @@ import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Reviews;
 import io.micrometer.core.instrument.Gauge;
@@ -93,19 +92,21 @@ class BacklogGaugesTest {
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.AMOUNT_MISMATCH);
-        verified(failed(), new VerifyDecision.Confirmed(), "confirmed");
-        verified(failed(), new VerifyDecision.GivenUp(), "given-up");
-        verified(failed(), new VerifyDecision.PaidTwice(), "paid-twice");
+        scene.proven(failed(), new Succeeded("pr-late"));
+        // Twice 1500 is more than its payment's 2000, too.
+        Fence twice = failed();
+        scene.proven(twice, new Succeeded("pr-1"));
+        scene.proven(twice, new Succeeded("pr-2"));
 
         gauges.read();
 
         assertThat(value("refund.review.open", "reason", "outcome_unknown")).isEqualTo(2);
         assertThat(value("refund.review.open", "reason", "succeeded_after_failed"))
                 .isEqualTo(1);
-        assertThat(value("refund.review.open", "reason", "late_evidence_unconfirmed"))
-                .isEqualTo(1);
+        assertThat(value("refund.review.open", "reason", "exceeds_captured")).isEqualTo(1);
         assertThat(value("refund.review.open", "reason", "paid_twice")).isEqualTo(1);
         assertThat(value("refund.review.open", "reason", "pending_too_long")).isZero();
+        assertThat(value("refund.review.open", "reason", "hint_unproven")).isZero();
         assertThat(scene.registry.get("refund.review.open").gauges().stream()
                         .mapToDouble(gauge -> gauge.value())
                         .sum())
@@ -113,15 +114,6 @@ class BacklogGaugesTest {
                 .isEqualTo(new Reviews(scene.transactions)
                         .open(new Reviews.Page(null, null, null, 100))
                         .size());
-    }
-
-    /** A webhook reported success for a failed refund, and the look-up ended with the given outcome. */
-    private void verified(Fence failed, VerifyDecision end, String event) {
-        Fence fence = scene.contradicted(failed, new Succeeded("pr-" + event));
-        if (end instanceof VerifyDecision.Confirmed) {
-            scene.heard(fence, NextAction.RECONCILE, new Succeeded("pr-" + event));
-        }
-        scene.forced.write(fence, end);
     }
 
     @Test

@@ -49,8 +49,6 @@ class MetricNamesTest {
             new MetricEvent.TakenOver(),
             new MetricEvent.Observed("event", true),
             new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
-            new MetricEvent.Exceeded(),
-            new MetricEvent.OutsideUnconfirmed(),
             new MetricEvent.Swept());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -3,28 +3,20 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.refundfence.provider.ledger.LedgerGateway;
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.OverdueRefunds;
-import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -156,21 +148,13 @@ class RefundMetricsTest {
 
         scene.writes.write(fence);
         assertThat(scene.count("refund.returned")).isZero();
-        ProviderOutcome bounce = new ProviderOutcome.Failed("pr-1", "account_closed");
-        Fence lookUp = scene.contradicted(fence, bounce);
-        scene.heard(lookUp, NextAction.RECONCILE, bounce);
-        scene.writes.write(lookUp);
+        scene.proven(fence, new ProviderOutcome.Failed("pr-1", "account_closed"));
 
         var closed = scene.registry.get("refund.time.to.close").timer();
         assertThat(closed.count()).as("coming back is no second end").isEqualTo(1);
         assertThat(closed.getId().getTag("state")).isEqualTo("succeeded");
         assertThat(closed.totalTime(TimeUnit.MINUTES)).isBetween(60.0, 61.0);
         assertThat(scene.count("refund.returned")).isEqualTo(1);
-    }
-
-    private static ExpectedVersion seen(Fence fence, RefundState state) {
-        return new ExpectedVersion(
-                fence.jobId(), state, new Attempt(fence.attempt().number()));
     }
 
     @Test
@@ -182,28 +166,6 @@ class RefundMetricsTest {
         assertThat(scene.count("refund.requests", "answer", "exceeds_refundable"))
                 .isEqualTo(1);
         assertThat(scene.registry.find("refund.time.to.close").timer()).isNull();
-    }
-
-    @Test
-    void booking_more_than_was_taken_is_counted() {
-        Fence fence = scene.sending();
-        scene.forced.review(fence, ReviewReason.AMOUNT_MISMATCH);
-        scene.sql
-                .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 DAY")
-                .update();
-
-        ResolutionAnswer answer = new Resolutions(scene.transactions, provider -> LedgerGateway.CONTRACT)
-                .applyAlone(new Proposal(
-                        seen(fence, RefundState.MANUAL_REVIEW),
-                        Resolution.CONFIRM_SUCCEEDED,
-                        new Proposal.Grounds("their file, line 7", "they paid 2500"),
-                        new Proposal.Moved("pr-1", 2500L),
-                        "ann"));
-
-        assertThat(answer).isInstanceOf(ResolutionAnswer.Applied.class);
-        assertThat(scene.count("refund.excess")).isEqualTo(1);
-        assertThat(scene.count("refund.observations", "kind", "resolution", "matched", "true"))
-                .isEqualTo(1);
     }
 
     @Test

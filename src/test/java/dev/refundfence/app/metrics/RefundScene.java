@@ -68,7 +68,7 @@ public final class RefundScene {
     }
 
     /** Returns the job id of a new refund of 1500 on a payment of 2000. */
-    long accepted() {
+    public long accepted() {
         String name = "r-" + NUMBER.incrementAndGet();
         payment("pay-" + name);
         return ((AcceptAnswer.Accepted) ask(name, "pay-" + name, 1500)).refund().jobId();
@@ -105,16 +105,17 @@ public final class RefundScene {
         calls.store(new CallResult(key(fence.jobId()), fence, kind, outcome, HEARD));
     }
 
-    /** A webhook reports that outcome for a closed refund, and a look-up has begun. */
-    Fence contradicted(Fence closed, ProviderOutcome outcome) {
-        String key = new RefundQueries(transactions).find(key(closed.jobId())).providerKey();
+    /** A webhook that counts as proof reports this outcome for the refund. */
+    void proven(Fence fence, ProviderOutcome outcome) {
+        String key = new RefundQueries(transactions).find(key(fence.jobId())).providerKey();
         new EvidenceInbox(transactions)
                 .store(
-                        new EvidenceInbox.EvidenceSource("ledger", "default", false),
-                        new ProviderEvent("e-" + key, new ProviderEvent.About(key, null), order -> outcome, HEARD));
-        Fence fence = claimed(closed.jobId());
-        begin(fence, NextAction.RECONCILE);
-        return fence;
+                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        new ProviderEvent(
+                                UUID.randomUUID().toString(),
+                                new ProviderEvent.About(key, null),
+                                order -> outcome,
+                                HEARD));
     }
 
     /** An accepted refund whose first send was begun. */

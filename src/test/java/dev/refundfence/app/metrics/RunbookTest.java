@@ -3,6 +3,7 @@ package dev.refundfence.app.metrics;
 import static dev.refundfence.app.metrics.MetricNamesTest.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.services.TemporalServer;
@@ -21,6 +22,7 @@ class RunbookTest {
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern ANCHOR = Pattern.compile("runbook: docs/runbook\\.md#(\\w+)");
     private static final Pattern SECTION = Pattern.compile("(?m)^### (Refund\\w+)$");
+    private static final Pattern REASON = Pattern.compile("refund_review_open\\{reason=\"(\\w+)\"");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([a-z_]+)` \\|");
     private static final Pattern QUERY = Pattern.compile("(?m)^ {4}(Refund.*)$|`(Refund\\w+[=>][^`]*)`");
     private static final Pattern ATTRIBUTE = Pattern.compile("(Refund\\w+)[=>]");
@@ -62,6 +64,20 @@ class RunbookTest {
                         .toList());
         assertThat(rows)
                 .containsAll(Arrays.stream(ReviewReason.values())
+                        .map(ReviewReason::word)
+                        .toList());
+    }
+
+    @Test
+    void alerts_name_only_reasons_that_there_are_and_every_case_has_one() {
+        Set<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS));
+        List<String> cases =
+                Arrays.stream(CaseReason.values()).map(CaseReason::word).toList();
+
+        assertThat(named).containsAll(cases);
+        assertThat(named)
+                .filteredOn(reason -> !cases.contains(reason))
+                .isSubsetOf(Arrays.stream(ReviewReason.values())
                         .map(ReviewReason::word)
                         .toList());
     }

@@ -1,15 +1,18 @@
 package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.reviews.Caller.Response;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,18 +87,22 @@ class ApprovalsApiTest {
     void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
         var asked = new ApprovalService.Line("desk-shop", name, "pay-" + name, 600, "TWD", null);
         fixture.bean(ApprovalService.class).request(List.of(asked), false, author);
-        var stuck = new RefundKey(ReviewApiFixture.SHOP, new OperationKey(fixture.inReview(5_000, "TWD")));
-        long attempt =
-                fixture.bean(Reviews.class).snapshot(stuck).seen().attempt().number();
-        ReviewService reviews = fixture.bean(ReviewService.class);
-        long proposal = reviews.resolve(
-                        stuck, new ResolutionBody("confirm_nothing_moved", attempt, "e", "r", null, null, null), author)
+        String key = fixture.lookedUp(5_000, "TWD");
+        var before = new Resolutions(
+                fixture.bean(Transactions.class),
+                ReviewApiFixture::contract,
+                new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()));
+        var body = new ResolutionBody(
+                "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null);
+        var stuck = new Subject.OfRefund(ReviewController.key("desk-shop", key));
+        long proposal = ((ResolutionAnswer.AwaitingApproval)
+                        before.propose(body.proposal(stuck, author), Resolutions.Manner.SINGLY))
                 .id();
 
         String digest = "{\"digest\":" + fixture.as("bob").get(path).body().path("digest") + "}";
         assertThat(fixture.as("bob").post(path + "/approve", digest).brief()).isEqualTo("409 author_removed");
-        assertThatThrownBy(() -> reviews.approve(proposal, "release 50.00 TWD", "Bob"))
-                .hasMessageContaining("no longer a reviewer");
+        assertThat(fixture.as("bob").approve(proposal, "release 50.00 TWD").brief())
+                .isEqualTo("409 author_removed");
     }
 
     @ParameterizedTest

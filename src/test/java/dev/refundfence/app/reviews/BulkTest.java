@@ -49,7 +49,8 @@ class BulkTest {
     @Test
     void each_refund_is_checked_separately_at_approval_and_all_need_two_operators() {
         List<String> keys = List.of(waiting(1, "TWD"), waiting(1, "TWD"), waiting(2, "TWD"), waiting(1, "TWD"));
-        Response proposed = propose("ann", "'review_reason':'" + cause + "','provider':'ledger'");
+        Response proposed =
+                propose("ann", keys.stream().map(this::target).collect(Collectors.joining(",", "'refunds':[", "]")));
         fixture.as("ann").resolve(keys.get(0), "send_again");
         fixture.sendsWereBegun(fixture.job(keys.get(1)), "1 SECOND");
         String approvals = proposed.body().findValues("id").stream()
@@ -65,9 +66,9 @@ class BulkTest {
     }
 
     @Test
-    void named_refund_is_fenced_on_the_attempt_that_was_seen() {
-        String targets =
-                String.join(",", target(waiting(1, "EUR"), 0), target("nobody", 1), target(waiting(1, "EUR"), 1));
+    void named_refund_is_fenced_on_the_version_that_was_seen() {
+        String targets = String.join(
+                ",", target(waiting(1, "EUR"), "0".repeat(32)), target("nobody"), target(waiting(1, "EUR")));
 
         assertThat(results(propose("ann", "'refunds':[" + targets + "]")))
                 .containsExactly("review_changed", "not_found", "awaiting_approval");
@@ -76,26 +77,48 @@ class BulkTest {
     @Test
     void wrong_request_or_role_stores_nothing() throws IOException {
         String key = waiting(1, "EUR");
-        String first = "'refunds':[" + target(key, 1);
+        String first = "'refunds':[" + target(key);
 
         for (String selection : List.of(
                 "'provider':'ledger'",
                 first + ",null]",
-                first + "," + target("x", -1) + "]",
+                first + "," + target("x", "1") + "]",
+                first + "," + target("x y", "0".repeat(32)) + "]",
+                "'review_reason':'" + cause + "'",
                 first + "],'provider':'x'")) {
             assertThat(propose("ann", selection).brief()).isEqualTo("400 body_invalid");
         }
         assertThat(propose("vera", first + "]").brief()).isEqualTo("403 role_missing");
         assertThat(fixture.as("rita").post(APPROVE, "{}").brief()).isEqualTo("403 role_missing");
-        assertThat(results(propose("ann", "'review_reason':'" + cause + "','provider':'other'")))
-                .isEmpty();
+        assertThat(fixture.command(
+                        home,
+                        "ann",
+                        "review",
+                        "resolve-all",
+                        key,
+                        "--resolution=confirm_succeeded",
+                        "--evidence=e",
+                        "--reason=r"))
+                .contains("not_in_bulk", "exit 1");
         assertThat(resolveAll("--provider=ledger")).contains("say which reviews", "exit 2");
         assertThat(fixture.command(home, "bob", "review", "approve-all", key)).contains("none of these reviews waits");
     }
 
+    @Test
+    void proposal_that_rests_on_facts_of_its_own_is_not_approved_with_others() throws IOException {
+        long transfer = fixture.as("ann")
+                .resolve(waiting(100, "EUR"), "paid_another_way")
+                .id();
+        fixture.as("ann").resolve(waiting(200, "EUR"), "send_again");
+
+        assertThat(fixture.command(home, "bob", "review", "approve-all", "--review-reason", cause))
+                .contains("Left out: ", "To approve these 1:", "--effect 'send 2.00 EUR'");
+        assertThat(approveAll("bob", "" + transfer, "close 1.00 EUR")).contains("not_in_bulk", "exit 1");
+    }
+
     /** With a review reason that no other test has. */
     private String waiting(long minor, String currency) {
-        String key = fixture.inReview(minor, currency);
+        String key = fixture.lookedUp(minor, currency);
         fixture.sql
                 .sql("UPDATE refund_jobs SET review_reason = ? WHERE operation_key = ?")
                 .params(cause, key)
@@ -103,8 +126,12 @@ class BulkTest {
         return key;
     }
 
-    private static String target(String key, int attempt) {
-        return "{'scope':'desk-shop','operation_key':'" + key + "','attempt':" + attempt + "}";
+    private String target(String key) {
+        return target(key, fixture.as("ann").version(key));
+    }
+
+    private static String target(String key, String version) {
+        return "{'scope':'desk-shop','operation_key':'" + key + "','version':'" + version + "'}";
     }
 
     private Response propose(String operator, String selection) {

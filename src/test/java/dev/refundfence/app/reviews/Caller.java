@@ -60,12 +60,28 @@ record Caller(int port, String operator, String secret) {
         return call(request(path).header("Content-Type", "application/json").PUT(BodyPublishers.ofString(body)));
     }
 
+    Response refund(String key) {
+        return get("/operator/v1/refunds/desk-shop/" + key);
+    }
+
+    /** The refund's present version; one that is well-formed if there is no such refund. */
+    String version(String key) {
+        return refund(key).body().path("version").asString("0".repeat(32));
+    }
+
+    /** Decides on the refund as it stands now. */
     Response resolve(String key, String resolution, String... more) {
+        return resolveSeen(key, version(key), resolution, more);
+    }
+
+    Response resolveSeen(String key, String version, String resolution, String... more) {
+        return post("/operator/v1/reviews/desk-shop/" + key + "/resolutions", resolution(version, resolution, more));
+    }
+
+    static String resolution(String version, String resolution, String... more) {
         String rest = more.length == 0 ? "" : "," + String.join(",", more);
-        return post(
-                "/operator/v1/reviews/desk-shop/" + key + "/resolutions",
-                "{\"resolution\":\"" + resolution
-                        + "\",\"attempt\":1,\"evidence\":\"ticket 7\",\"reason\":\"seen there\"" + rest + "}");
+        return "{\"resolution\":\"" + resolution + "\",\"version\":\"" + version
+                + "\",\"evidence\":\"ticket 7\",\"reason\":\"seen there\"" + rest + "}";
     }
 
     Response approve(long id, String effect) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changing provider controls: roles, effects and refusals. */
 @Tag("service")
@@ -43,6 +44,32 @@ class ProvidersApiTest {
         return fixture.as(operator).put(LEDGER, body);
     }
 
+    /** A resume of the provider's controls as they are now. */
+    private static String resume(String path, boolean newDatabase) {
+        return "{\"sends_paused\":false,\"new_database\":%s,\"changed_at\":%s,\"reason\":\"r\"}"
+                .formatted(newDatabase, fixture.as("vera").get(path).body().path("changed_at"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resume_of_an_earlier_pause_is_refused_and_adopts_nothing(boolean newDatabase) {
+        put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
+        String stale = resume(LEDGER, newDatabase);
+        Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");
+
+        assertThat(put("ann", stale).brief()).isEqualTo("409 pause_changed");
+        assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").brief())
+                .isEqualTo("409 pause_changed");
+
+        assertThat(fixture.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
+        assertThat(fixture.sql
+                        .sql("SELECT COUNT(adopted_at) FROM database_identity")
+                        .query(Integer.class)
+                        .single())
+                .isZero();
+        assertThat(put("ann", resume(LEDGER, false)).status()).isEqualTo(200);
+    }
+
     @Test
     void pause_is_shown_with_who_when_and_why_until_an_approver_resumes() {
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"the ledger moves house\"}");
@@ -55,9 +82,7 @@ class ProvidersApiTest {
                         "\"changed_by\":\"rita\"",
                         "\"account\":\"default\"",
                         "\"changed_at\":\"20");
-        assertThat(put("Bob", "{\"sends_paused\":false,\"reason\":\"it has moved\"}")
-                        .body()
-                        .toString())
+        assertThat(put("Bob", resume(LEDGER, false)).body().toString())
                 .contains("\"sends_paused\":false", "\"pause_reason\":null", "\"changed_by\":\"Bob\"");
     }
 
@@ -80,6 +105,7 @@ class ProvidersApiTest {
                 "rita | {\"calls_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
                 "rita | {\"sends_paused\":true,\"calls_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
                 "ann | {\"sends_paused\":true} | 422 reason_missing",
+                "ann | {\"sends_paused\":false,\"changed_at\":\"today\",\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"calls_per_second\":0,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"calls_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
@@ -102,18 +128,17 @@ class ProvidersApiTest {
                 .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('old-bank', TRUE, 'ann', UTC_TIMESTAMP(6))")
                 .update();
-        Response resumed = fixture.as("ann")
-                .put("/operator/v1/providers/old-bank", "{\"sends_paused\":false,\"reason\":\"we left them\"}");
+        String path = "/operator/v1/providers/old-bank";
+        Response resumed = fixture.as("ann").put(path, resume(path, false));
         assertThat(resumed.body().toString()).contains("\"sends_paused\":false", "\"account\":null");
     }
 
     @Test
     void known_server_is_adopted_anew_only_while_sends_are_paused() {
-        String adopt = "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"an older state was restored\"}";
-        assertThat(put("ann", adopt).brief()).isEqualTo("400 body_invalid");
+        assertThat(put("ann", resume(LEDGER, true)).brief()).isEqualTo("400 body_invalid");
         assertThat(put("ann", "{\"sends_paused\":true,\"reason\":\"r\"}").status())
                 .isEqualTo(200);
-        assertThat(put("ann", adopt).status()).isEqualTo(200);
+        assertThat(put("ann", resume(LEDGER, true)).status()).isEqualTo(200);
     }
 
     @Test

@@ -13,13 +13,17 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.services.DatabaseServer;
@@ -31,6 +35,8 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Schema;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -41,10 +47,12 @@ import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Staff;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,6 +60,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,6 +84,9 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final LedgerGateway LEDGER = new LedgerGateway(new LedgerSettings(
             URI.create("http://127.0.0.1:1"), "default", new Signer("refunds", SigningSecret.of(SECRET))));
     private static final ProviderContract CONTRACT = LEDGER.contract();
+    private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
+    private static final Staff STAFF = new Staff(
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
@@ -101,7 +113,7 @@ final class ReviewApiFixture implements AutoCloseable {
         BulkController.class,
         ApprovalsController.class,
         ApprovalService.class,
-        Reviewers.class,
+        PaymentReviewController.class,
         EventsController.class,
         ProvidersController.class,
         Problems.class
@@ -130,7 +142,9 @@ final class ReviewApiFixture implements AutoCloseable {
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
-                    beans.registerBean(Approvals.class, () -> new Approvals(transactions));
+                    beans.registerBean(
+                            Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), STAFF));
+                    beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
                     beans.registerBean(
                             RefundIntake.class, () -> new RefundIntake(transactions, ReviewApiFixture::contract));
                     beans.registerBean(RefundQueries.class, () -> refunds);
@@ -139,7 +153,7 @@ final class ReviewApiFixture implements AutoCloseable {
                             WorkflowWaker.class,
                             () -> new WorkflowWaker(ReviewApiFixture::away, ReviewApiFixture::away, refunds));
                     beans.registerBean(
-                            Resolutions.class, () -> new Resolutions(transactions, ReviewApiFixture::contract));
+                            Resolutions.class, () -> new Resolutions(transactions, ReviewApiFixture::contract, STAFF));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);
@@ -169,7 +183,6 @@ final class ReviewApiFixture implements AutoCloseable {
                 Map.entry("refunds.providers.adyen.settlement-format", "adyen"),
                 Map.entry("refunds.providers.paypal.account", "SHOPPAYPAL123"),
                 Map.entry("refunds.providers.paypal.settlement-format", "paypal"),
-                Map.entry("refunds.review.four-eyes-above.TWD", "1000"),
                 Map.entry("refunds.operators[0].name", "ann"),
                 Map.entry("refunds.operators[0].password", "{noop}" + SECRET),
                 Map.entry("refunds.operators[0].roles", "reviewer,approver"),
@@ -184,7 +197,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 Map.entry("refunds.operators[3].roles", "reviewer"));
     }
 
-    private static ProviderContract contract(String provider) {
+    static ProviderContract contract(String provider) {
         return provider.equals("ledger") ? CONTRACT : null;
     }
 
@@ -242,6 +255,35 @@ final class ReviewApiFixture implements AutoCloseable {
                                 RefundRequest.Extras.NONE));
         toReview(accepted.refund().jobId(), NextAction.SEND);
         return name;
+    }
+
+    /** As {@link #inReview}, and a later look-up had no answer either, so that operators may close the refund. */
+    String lookedUp(long minor, String currency) {
+        String key = inReview(minor, currency);
+        sql.sql("UPDATE refund_jobs SET state = 'ready', review_reason = NULL, next_action = 'reconcile',"
+                        + " next_run_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
+                .param(key)
+                .update();
+        toReview(job(key), NextAction.RECONCILE);
+        return key;
+    }
+
+    /** Stores the provider's proof of a refund of this refund's payment, in TWD: ours if {@code withOurKey}, else made outside. */
+    void providerPaid(String key, String providerRefundId, long minor, boolean withOurKey) {
+        Money amount = new Money(minor, "TWD");
+        new EvidenceInbox(transactions)
+                .store(
+                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        new ProviderEvent(
+                                providerRefundId,
+                                new ProviderEvent.About(withOurKey ? providerKey(key) : null, providerRefundId),
+                                order -> new ProviderOutcome.Succeeded(providerRefundId),
+                                new CallResult.Reply("ok", amount, "{}"),
+                                new ReportedRefund(
+                                        providerRefundId,
+                                        List.of("w/" + key),
+                                        amount,
+                                        ReportedRefund.Status.SUCCEEDED)));
     }
 
     /** Claims the refund, begins the call, and moves it to review without a reply. */

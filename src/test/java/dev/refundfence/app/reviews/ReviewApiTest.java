@@ -37,12 +37,16 @@ class ReviewApiTest {
     }
 
     private static Response confirm(String operator, String key) {
-        return fixture.as(operator).resolve(key, "confirm_succeeded", ID.formatted(key));
+        return confirm(operator, key, fixture.as(operator).version(key));
+    }
+
+    private static Response confirm(String operator, String key, String version) {
+        return fixture.as(operator).resolveSeen(key, version, "confirm_succeeded", ID.formatted(key));
     }
 
     @Test
     void money_given_back_another_way_needs_two_people_below_the_limit_too(@TempDir Path home) throws IOException {
-        String key = fixture.inReview(500, "TWD");
+        String key = fixture.lookedUp(500, "TWD");
 
         assertThat(fixture.command(
                         home,
@@ -50,6 +54,8 @@ class ReviewApiTest {
                         "review",
                         "resolve",
                         key,
+                        "--version",
+                        fixture.as("ann").version(key),
                         "--resolution",
                         "paid_another_way",
                         "--evidence",
@@ -70,7 +76,7 @@ class ReviewApiTest {
 
     @Test
     void review_is_listed_and_shown_with_what_a_resolution_needs() {
-        String key = fixture.inReview(900, "TWD");
+        String key = fixture.lookedUp(900, "TWD");
 
         Response shown = fixture.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
         Response listed =
@@ -79,15 +85,18 @@ class ReviewApiTest {
         assertThat(listed.status()).isEqualTo(200);
         assertThat(listed.body().path("items").toString())
                 .contains("\"operation_key\":\"" + key + "\"", "\"amount_minor\":900", "\"age_seconds\":");
-        assertThat(shown.body().path("refund").path("attempt").asInt()).isEqualTo(1);
+        assertThat(listed.body().path("items").toString())
+                .contains(
+                        "\"payment_id\":\"pay-" + key + "\"",
+                        "\"version\":" + shown.body().required("version"));
         assertThat(shown.body().path("claims").toString()).contains("\"kind\":\"send\"");
         assertThat(shown.body().path("transitions").toString()).contains("\"to_state\":\"manual_review\"");
     }
 
     @Test
     void pages_follow_each_other_by_their_cursor() {
-        fixture.inReview(1, "TWD");
-        fixture.inReview(2, "TWD");
+        fixture.lookedUp(1, "TWD");
+        fixture.lookedUp(2, "TWD");
         Response first = fixture.as("vera").get("/operator/v1/reviews?limit=1");
         String cursor = first.body().path("next_cursor").asString();
 
@@ -120,7 +129,7 @@ class ReviewApiTest {
 
     @Test
     void viewer_looks_and_neither_proposes_nor_approves() {
-        String key = fixture.inReview(900, "TWD");
+        String key = fixture.lookedUp(900, "TWD");
 
         assertThat(fixture.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
         assertThat(fixture.as("vera").approve(1, "none").brief()).isEqualTo("403 role_missing");
@@ -167,8 +176,9 @@ class ReviewApiTest {
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
             })
     void incomplete_or_loose_body_is_refused_by_name(String one, String two, String three, String refusal) {
-        String key = fixture.inReview(900, "TWD");
-        String body = String.join(",", "{\"resolution\":\"confirm_succeeded\",\"attempt\":1", one, two, three) + "}";
+        String key = fixture.lookedUp(900, "TWD");
+        String body = "{\"resolution\":\"confirm_succeeded\",\"version\":\"%s\",%s,%s,%s}"
+                .formatted(fixture.as("ann").version(key), one, two, three);
 
         assertThat(fixture.as("ann")
                         .post("/operator/v1/reviews/desk-shop/" + key + "/resolutions", body)
@@ -179,9 +189,10 @@ class ReviewApiTest {
 
     @Test
     void long_reference_is_bounded_and_a_long_body_is_not_read() {
-        String key = fixture.inReview(900, "TWD");
+        String key = fixture.lookedUp(900, "TWD");
         String path = "/operator/v1/reviews/desk-shop/" + key + "/resolutions";
-        String body = "{\"resolution\":\"look_up_again\",\"attempt\":1,\"reason\":\"r\",\"evidence\":\"%s\"}";
+        String body = "{\"resolution\":\"look_up_again\",\"version\":\""
+                + fixture.as("ann").version(key) + "\",\"reason\":\"r\",\"evidence\":\"%s\"}";
 
         assertThat(fixture.as("ann").post(path, body.formatted("k".repeat(501))).brief())
                 .isEqualTo("422 evidence_too_long");
@@ -194,8 +205,9 @@ class ReviewApiTest {
     }
 
     @Test
-    void confirmation_of_a_small_amount_needs_one_person_and_is_recorded_with_the_name() {
-        String key = fixture.inReview(1000, "TWD");
+    void booking_of_a_small_proven_amount_needs_one_person_and_is_recorded_with_the_name() {
+        String key = fixture.lookedUp(1000, "TWD");
+        fixture.providerPaid(key, "pr-" + key, 1000, false);
 
         assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
 
@@ -205,8 +217,8 @@ class ReviewApiTest {
 
     @Test
     void nothing_moved_fails_the_refund_and_look_up_again_needs_nobody_else_whatever_the_amount() {
-        String small = fixture.inReview(10, "TWD");
-        String large = fixture.inReview(1_000_000, "TWD");
+        String small = fixture.lookedUp(10, "TWD");
+        String large = fixture.lookedUp(1_000_000, "TWD");
 
         assertThat(fixture.as("ann").resolve(small, "confirm_nothing_moved").brief())
                 .isEqualTo("201 applied");
@@ -217,24 +229,22 @@ class ReviewApiTest {
     }
 
     @Test
-    void above_the_limit_in_a_currency_without_one_and_when_more_moved_a_second_person_is_asked() {
-        String large = fixture.inReview(1001, "TWD");
-        String other = fixture.inReview(1, "EUR");
-        String more = fixture.inReview(10, "TWD");
+    void above_the_limit_in_a_currency_without_one_and_without_proof_a_second_person_is_asked() {
+        String large = fixture.lookedUp(1001, "TWD");
+        String other = fixture.lookedUp(1, "EUR");
+        String unproven = fixture.lookedUp(10, "TWD");
+        fixture.providerPaid(large, "pr-" + large, 1001, false);
 
         assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
                 .isEqualTo("201 awaiting_approval");
-        assertThat(fixture.as("ann")
-                        .resolve(more, "confirm_succeeded", "\"provider_refund_id\":\"p1\"", "\"moved_minor\":1001")
-                        .brief())
-                .isEqualTo("201 awaiting_approval");
-        assertThat(Stream.of(large, other, more).map(fixture::state)).containsOnly("manual_review");
+        assertThat(confirm("ann", unproven).brief()).isEqualTo("201 awaiting_approval");
+        assertThat(Stream.of(large, other, unproven).map(fixture::state)).containsOnly("manual_review");
     }
 
     @Test
     void resend_always_needs_another_operator_and_names_are_case_insensitive() {
-        String key = fixture.inReview(1, "TWD");
+        String key = fixture.lookedUp(1, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
@@ -254,11 +264,15 @@ class ReviewApiTest {
 
     @Test
     void the_same_request_again_has_the_same_answer_and_is_one_resolution() {
-        String alone = fixture.inReview(5, "TWD");
-        String both = fixture.inReview(5000, "TWD");
+        String alone = fixture.lookedUp(5, "TWD");
+        String both = fixture.lookedUp(5000, "TWD");
 
-        assertThat(confirm("ann", alone).body()).isEqualTo(confirm("ann", alone).body());
-        assertThat(confirm("ann", both).body()).isEqualTo(confirm("ann", both).body());
+        fixture.providerPaid(alone, "pr-" + alone, 5, false);
+        for (String key : List.of(alone, both)) {
+            String seen = fixture.as("ann").version(key);
+            assertThat(confirm("ann", key, seen).body())
+                    .isEqualTo(confirm("ann", key, seen).body());
+        }
 
         assertThat(resolutions(alone)).isEqualTo(1);
         assertThat(resolutions(both)).isEqualTo(1);
@@ -266,11 +280,13 @@ class ReviewApiTest {
 
     @Test
     void of_two_operators_at_once_one_wins_and_the_other_looks_again() {
-        String key = fixture.inReview(5, "TWD");
+        String key = fixture.lookedUp(5, "TWD");
+        String seen = fixture.as("ann").version(key);
 
         List<String> response = Stream.of(
-                        CompletableFuture.supplyAsync(() -> confirm("ann", key)),
-                        CompletableFuture.supplyAsync(() -> fixture.as("bob").resolve(key, "confirm_nothing_moved")))
+                        CompletableFuture.supplyAsync(() -> fixture.as("ann").resolveSeen(key, seen, "look_up_again")),
+                        CompletableFuture.supplyAsync(
+                                () -> fixture.as("bob").resolveSeen(key, seen, "confirm_nothing_moved")))
                 .toList()
                 .stream()
                 .map(CompletableFuture::join)
@@ -282,22 +298,24 @@ class ReviewApiTest {
 
     @Test
     void resolution_and_approval_of_what_moved_on_are_refused() {
-        String key = fixture.inReview(5000, "TWD");
+        String key = fixture.lookedUp(5000, "TWD");
         long proposed = confirm("ann", key).id();
+        String seen = fixture.as("bob").version(key);
         fixture.as("ann").resolve(key, "look_up_again");
         fixture.toReview(fixture.job(key), NextAction.RECONCILE);
 
         assertThat(fixture.as("bob").approve(proposed, "book 50.00 TWD").brief())
                 .isEqualTo("409 review_changed");
-        assertThat(fixture.as("bob").resolve(key, "look_up_again").brief()).isEqualTo("409 review_changed");
+        assertThat(fixture.as("bob").resolveSeen(key, seen, "look_up_again").brief())
+                .isEqualTo("409 review_changed");
         assertThat(fixture.state(key)).isEqualTo("manual_review");
     }
 
     @Test
     void as_long_as_a_send_may_arrive_and_once_the_key_is_old_there_is_no_release() {
-        String early = fixture.inReview(5, "TWD");
+        String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
-        String old = fixture.inReview(5, "TWD");
+        String old = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(old), "3700 DAY");
 
         Response tooEarly = fixture.as("ann").resolve(early, "confirm_nothing_moved");
@@ -309,9 +327,9 @@ class ReviewApiTest {
 
     @Test
     void provider_refund_of_another_refund_is_not_taken() {
-        String mine = fixture.inReview(5, "TWD");
-        String other = fixture.inReview(5, "TWD");
-        confirm("ann", mine);
+        String mine = fixture.lookedUp(5, "TWD");
+        String other = fixture.lookedUp(5, "TWD");
+        fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.05 TWD");
 
         assertThat(fixture.as("ann")
                         .resolve(other, "confirm_succeeded", ID.formatted(mine))
@@ -321,7 +339,7 @@ class ReviewApiTest {
 
     @Test
     void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
-        String key = fixture.inReview(5000, "TWD");
+        String key = fixture.lookedUp(5000, "TWD");
         Caller bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
         String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
@@ -353,7 +371,7 @@ class ReviewApiTest {
 
     @Test
     void another_currency_needs_two_people_however_small_the_amount() {
-        String key = fixture.inReview(1, "TWD");
+        String key = fixture.lookedUp(1, "TWD");
         assertThat(fixture.as("ann")
                         .resolve(
                                 key,

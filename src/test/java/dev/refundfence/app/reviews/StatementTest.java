@@ -11,6 +11,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.io.IOException;
@@ -66,9 +67,8 @@ class StatementTest {
     void refund_that_came_back_before_it_was_booked_is_named_as_ours() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
-                INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, job_id, outcome,
-                    provider_refund_id, status_word, payload, received_at)
-                SELECT provider, provider_account, 'lookup/early', 'lookup', TRUE, id, 'failed', 're_early', 'failed', '{}', created_at
+                INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, source, state, proven)
+                SELECT provider, provider_account, 'refund', 're_early', scope, payment_id, id, 'lookup', 'reversed', 'failed'
                 FROM refund_jobs WHERE provider = 'cards' AND operation_key = 'early'""").update();
 
         long file = bring(refund("txn_early", "early", 3) + back("txn_early_back", "early", "10.00"));
@@ -166,6 +166,10 @@ class StatementTest {
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(ann.post(path, body).brief()).isEqualTo("200 explained");
         assertThat(differences(file, "told")).containsExactly("other_amount");
+        assertThat(new AuditLog(fixture.bean(Transactions.class))
+                        .page(new AuditLog.Filter("ann", "explain_difference", null, null, null), null, 100))
+                .extracting(AuditLog.Entry::detail)
+                .containsOnlyOnce("cards, re_told, other_amount");
 
         bring(refund("txn_told", "told", 2).replace("-10.00", "-1000.00"));
         assertThat(differences(file, "told")).containsExactly("other_amount open");
@@ -174,9 +178,9 @@ class StatementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"failed,not_in_books open", "returned,came_back"})
-    void handwritten_line_does_not_keep_a_payout_from_being_looked_up(String status, String difference)
-            throws SQLException {
+    @CsvSource({"failed,not_in_books open", "returned,came_back open"})
+    void handwritten_line_does_not_keep_a_payout_from_being_looked_up_or_close_its_difference(
+            String status, String difference) throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
         String plain =
@@ -214,7 +218,7 @@ class StatementTest {
         book("ancient", "returned", TEN_EUROS, 90);
         fixture.sql
                 .sql(
-                        "UPDATE payment_refunds SET returned_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE provider_refund_id = 're_ancient'")
+                        "UPDATE outflows SET reversed_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE reference = 're_ancient'")
                 .update();
 
         assertThat(differences(bring(charge(11) + charge(9)), "ancient")).containsExactly("missing open");

@@ -140,7 +140,7 @@ class DeskAskIT {
 
         shop.refunds().request(RefundOrder.of(SCOPE, "by-the-shop", "order-8002", 4_000, "EUR"));
         assertThat(bob.press("Approve and send").text())
-                .contains("was not approved: its payment has had other refunds");
+                .contains("was not approved: look again", "its payment has had other refunds");
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");

@@ -163,6 +163,13 @@ final class DeskBrowser implements AutoCloseable {
         return activate(page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)));
     }
 
+    /** Opens the folded part whose summary contains this text. */
+    DeskBrowser unfold(String summary) {
+        tabTo(page.locator("summary", new Page.LocatorOptions().setHasText(summary)));
+        page.keyboard().press("Enter");
+        return this;
+    }
+
     /** Follows a link whose name contains this text. */
     DeskBrowser follow(String link) {
         return activate(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link)));

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.SelectOption;
 import dev.refundfence.refund.Money;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.StackOperators.Operator;
@@ -154,7 +155,7 @@ class DeskDayIT {
 
     @Test
     @Order(4)
-    void returns_orphans_dead_events_and_late_reports_are_worked_off() {
+    void returns_orphans_dead_events_and_wrong_records_are_worked_off() {
         scene.stripe.capture("pi_stranger", 500, "eur");
         scene.stripe.refundByHand("pi_stranger", 500);
         scene.tell("stranger", "");
@@ -162,10 +163,13 @@ class DeskDayIT {
         scene.sql()
                 .sql("UPDATE outbox_events SET delivered_at = NULL, dead_at = UTC_TIMESTAMP(6) ORDER BY id LIMIT 1")
                 .update();
-        scene.sql()
-                .sql("UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id AND j.attempt = a.attempt"
-                        + " SET a.ended_as = 'late_evidence_unconfirmed' WHERE j.operation_key = 'return-20500'")
-                .update();
+        decide(
+                bob.open("/desk/payment?scope=web-shop&id=pay-return-20500")
+                        .unfold("Correct the books")
+                        .choose("A transfer was made")
+                        .type("Amount paid, in EUR", "1"),
+                "A transfer was made",
+                "Save");
 
         assertThat(bob.open("/desk")
                         .follow("match no refund")
@@ -184,12 +188,22 @@ class DeskDayIT {
                         .press("Mark as handled")
                         .text())
                 .contains("1 done.");
-        decide(bob.follow("return-20500").follow("Decide"), "The report was wrong", "Save");
-        decide(bob.open(scene.page("decide", "return-20418")), "Ask the provider again", "Save");
-        ann.open(scene.page("refund", "return-20500")).press("Approve");
-        ann.open(scene.page("refund", "return-20431")).press("Approve");
-
-        scene.shop.awaitState("return-20418", "succeeded");
+        ann.open("/desk")
+                .follow("payment pay-return-20500")
+                .assertAccessible()
+                .type("Why you reject it", "it was never made")
+                .press("Reject")
+                .choose("This money did not leave");
+        ann.page.getByLabel("Money to dismiss").selectOption(new SelectOption().setIndex(1));
+        decide(ann.assertAccessible(), "This money did not leave", "Save");
+        bob.open("/desk").follow("payment pay-return-20500").press("Approve: dismiss €1.00");
+        ann.open(scene.page("refund", "return-20431"))
+                .type("Why you reject it", "Stripe names another refund")
+                .press("Reject");
+        for (String key : List.of("return-20418", "return-20431")) {
+            decide(bob.open(scene.page("decide", key)), "Ask the provider again", "Save");
+            scene.shop.awaitState(key, "succeeded");
+        }
         assertThat(ann.open("/desk").text()).contains("Nothing waits for you");
         assertThat(ann.open(scene.page("refund", "return-20102")).text())
                 .contains("JP¥12,000", "second-operator handled the return");

@@ -3,15 +3,17 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -96,7 +98,7 @@ class DeskFindIT {
                 .withZoneSameInstant(ZoneId.of("UTC"))
                 .toLocalDateTime();
         owner.write(sql -> sql.execute(
-                "UPDATE payment_refunds b JOIN refund_jobs j ON j.id = b.job_id SET b.completed_at = ?, j.closed_at = ?"
+                "UPDATE outflows b JOIN refund_jobs j ON j.id = b.job_id SET b.booked_at = ?, j.closed_at = ?"
                         + " WHERE j.scope = ? AND j.operation_key = ?",
                 time,
                 time,
@@ -162,17 +164,20 @@ class DeskFindIT {
     @Tag("long")
     @Tag("desk")
     void payment_shows_where_its_money_went_and_scripts_stay_text() {
-        owner.write(sql -> OutsideMoney.put(
-                sql,
-                SCOPE,
-                "order-7735",
-                new OutsideMoney.Entry(
-                        OutsideMoney.Kind.REFUND,
-                        SCRIPT,
-                        OutsideMoney.State.BOOKED,
-                        new Money(500, "EUR"),
-                        "event",
-                        null)));
+        var elsewhere = new ReportedRefund(
+                SCRIPT,
+                List.of("wallet-order-7735/order-7735"),
+                new Money(500, "EUR"),
+                ReportedRefund.Status.SUCCEEDED);
+        new EvidenceInbox(owner)
+                .store(
+                        new EvidenceInbox.EvidenceSource("ledger", "default", true),
+                        new ProviderEvent(
+                                "evt-7735",
+                                new ProviderEvent.About(null, SCRIPT),
+                                order -> elsewhere.outcome(),
+                                new CallResult.Reply("succeeded", elsewhere.amount(), "{}"),
+                                elsewhere));
         dispute("dp_1", Dispute.Status.LOST, 300);
         dispute(SCRIPT, Dispute.Status.OPEN, 1_000);
 

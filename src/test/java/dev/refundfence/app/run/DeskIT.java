@@ -46,7 +46,7 @@ class DeskIT {
     }
 
     @Test
-    void two_people_book_what_was_paid_and_text_from_outside_stays_text() {
+    void a_booking_that_contradicts_the_provider_is_rejected_and_text_from_outside_stays_text() {
         scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
         ann.open("/desk").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
@@ -74,9 +74,12 @@ class DeskIT {
         assertThat(bob.page.getByLabel("desk-paid").count()).isZero();
 
         assertThat(bob.open(scene.page("refund", "desk-paid"))
-                        .press("Approve: book €15.00")
+                        .type("Why you reject it", "Stripe names another refund")
+                        .press("Reject")
                         .text())
-                .contains("approved and applied", "€15.00 was refunded", "second-operator approved");
+                .contains("The decision is rejected", "which was rejected");
+        decide(bob.follow("Decide"), "Ask the provider again", SAVE);
+        scene.shop.awaitState("desk-paid", "succeeded");
         assertThat(scene.shop.booked("desk-paid")).isEqualTo("1500, reserved 0");
     }
 
@@ -89,7 +92,7 @@ class DeskIT {
 
         assertThat(decide(ann, "Send it again", SAVE))
                 .contains(
-                        "Nothing was saved. The refund changed",
+                        "Nothing was saved. The facts changed",
                         "What changed",
                         "Your decision replaces what second-operator proposed");
         assertThat(ann.page.locator(".callout .timeline").innerText())
@@ -104,14 +107,21 @@ class DeskIT {
         scene.shop.refunds().request(RefundOrder.of("desk-shop", "desk-anew", "pay-desk-both", 700, "EUR"));
         scene.shop.awaitState("desk-anew", "succeeded");
         assertThat(ann.open(scene.page("refund", "desk-both"))
-                        .follow("Record a payment by another way")
+                        .follow("Decide")
+                        .assertAccessible()
                         .text())
-                .contains("the customer may have this money already", "€7.00 · desk-anew · refunded");
+                .contains(
+                        "the customer may have this money already",
+                        "€7.00 · desk-anew · refunded",
+                        "Not possible now We paid it another way");
+        decide(ann, "Both are owed", SAVE);
+        bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
+        ann.open(scene.page("refund", "desk-both")).follow("Record a payment by another way");
         decide(ann, "We paid it another way", SAVE);
         assertThat(bob.open(scene.page("refund", "desk-both"))
                         .press("Approve: close €15.00")
                         .text())
-                .contains("Paid another way", "was given back another way")
+                .contains("Paid another way", "was paid in another way")
                 .doesNotContain("Ask for a new refund");
     }
 
@@ -123,7 +133,7 @@ class DeskIT {
         decide(bob.follow("Propose something else"), "Send it again", SAVE);
 
         assertThat(ann.press("Approve: release").text())
-                .contains("this approval changed nothing", "What changed", "Approve: send €15.00");
+                .contains("Nothing was approved", "What changed", "Approve: send €15.00");
         assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
 
         Object form =
@@ -154,7 +164,7 @@ class DeskIT {
         decide(ann.open(scene.page("decide", "desk-many-2")), "It was not paid", SAVE);
 
         assertThat(decide(bob, "Send it again", "Decide the selected"))
-                .contains("1 of 2 saved", "desk-many-2 Not saved It was decided");
+                .contains("1 of 2 saved", "desk-many-2 Not saved The facts changed");
 
         ann.open("/desk/many?cause=proposed&all=false").assertAccessible();
         assertThat(ann.page.getByLabel("desk-many-2").count())
@@ -262,6 +272,8 @@ class DeskIT {
             for (String form : List.of(
                     "decide",
                     "approve",
+                    "reject",
+                    "payment/decide",
                     "many/decide",
                     "many/approve",
                     "many/clear/returned",

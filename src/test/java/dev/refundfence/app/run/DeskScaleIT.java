@@ -198,8 +198,8 @@ class DeskScaleIT {
         LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(30);
         LocalDate first = last.minusDays(29);
         String month = "?when=given_back&from=" + first + "&to=" + last;
-        long expected = number("SELECT COUNT(*) FROM payment_refunds WHERE completed_at >= '" + first
-                + "' AND completed_at < '" + last.plusDays(1) + "'");
+        long expected = number("SELECT COUNT(*) FROM outflows WHERE booked_at >= '" + first + "' AND booked_at < '"
+                + last.plusDays(1) + "'");
         String page = slowPage("/desk/find" + month + "&sums=all");
         long start = System.nanoTime();
         long lines = CLIENT.send(request("/desk/find.csv" + month).build(), BodyHandlers.ofLines())
@@ -279,12 +279,12 @@ class DeskScaleIT {
     void export_that_fails_midway_does_not_look_complete() throws Exception {
         try (InputStream file = CLIENT.send(request("/desk/find.csv").build(), BodyHandlers.ofInputStream())
                 .body()) {
-            sql.execute("RENAME TABLE payment_refunds TO gone");
+            sql.execute("RENAME TABLE outflows TO gone");
             try {
                 assertThatThrownBy(() -> file.transferTo(OutputStream.nullOutputStream()))
                         .isInstanceOf(IOException.class);
             } finally {
-                sql.execute("RENAME TABLE gone TO payment_refunds");
+                sql.execute("RENAME TABLE gone TO outflows");
             }
         }
     }

@@ -142,7 +142,8 @@ final class Invariants {
                         "SELECT CONCAT(j.scope, '/', j.operation_key), j.provider_key, j.state, r.amount_minor, r.currency,"
                                 + " SUBSTRING_INDEX(p.provider_payment_id, '/', -1) FROM refund_jobs j"
                                 + " JOIN payments p ON p.scope = j.scope AND p.payment_id = j.payment_id"
-                                + " LEFT JOIN payment_refunds r ON r.job_id = j.id")
+                                + " LEFT JOIN outflows r ON r.scope = j.scope AND r.payment_id = j.payment_id"
+                                + " AND r.job_id = j.id AND r.booked_at IS NOT NULL AND r.state = 'confirmed'")
                 .query((row, n) -> new Refund(
                         row.getString(1),
                         row.getString(2),

@@ -17,7 +17,7 @@ record LostCommits(SchemaAccess schema) {
             "provider_observations",
             "refund_attempts",
             "refund_transitions",
-            "payment_refunds",
+            "outflows",
             "outbox_events");
 
     void deleteRefund(String scope, String operationKey) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,10 +54,8 @@ class LyingLedgerIT {
 
         succeeds("told");
 
-        assertThat(shop.attempts("told"))
-                .startsWith("send unknown", "reconcile not_found")
-                .endsWith("reconcile succeeded")
-                .doesNotContainSubsequence("send unknown", "send succeeded");
+        assertThat(shop.attempts("told")).startsWith("send unknown", "reconcile not_found");
+        assertThat(sends("told")).containsExactly("send unknown");
     }
 
     @Test
@@ -117,7 +116,7 @@ class LyingLedgerIT {
 
     @Test
     void a_reply_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
-        asked("amount", "webhook_never", "wrong_amount by_minor=-500");
+        asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=look_up by_minor=-500");
 
         isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
 
@@ -194,8 +193,8 @@ class LyingLedgerIT {
 
         succeeds("first");
 
-        assertThat(shop.attempts("first")).containsExactly("send unknown", "reconcile succeeded");
-        assertThat(shop.evidence("first")).containsExactly("event succeeded", "lookup succeeded");
+        assertThat(sends("first")).containsExactly("send unknown");
+        assertOneEventAndThenLookUps("first");
     }
 
     @Test
@@ -204,7 +203,7 @@ class LyingLedgerIT {
 
         succeeds("twice");
 
-        assertThat(shop.evidence("twice")).containsExactly("event succeeded", "lookup succeeded");
+        assertOneEventAndThenLookUps("twice");
     }
 
     @Test
@@ -239,7 +238,7 @@ class LyingLedgerIT {
         assertThat(shop.ledger().moved("bounces")).isEqualTo("REFUND 1 x 1500, RETURN 1 x 1500");
         assertThat(shop.booked("bounces")).isEqualTo("0, reserved 0");
         assertThat(shop.events("bounces")).endsWith("refund.succeeded", "refund.returned");
-        assertThat(shop.attempts("bounces")).endsWith("verify failed");
+        assertThat(shop.evidence("bounces")).contains("lookup failed");
         assertThat(shop.differences()).isEmpty();
     }
 
@@ -258,13 +257,30 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_reopens_a_review_and_the_provider_is_asked_instead_of_a_person() {
-        asked("reopened", "webhook_late", "wrong_amount by_minor=1 times=1");
+    void a_review_ends_without_a_person_once_the_provider_tells_the_ordered_amount() {
+        asked("reopened", "webhook_late", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
+        shop.awaitState("reopened", "manual_review");
+
+        shop.ledger().clearFaults();
 
         succeeds("reopened");
 
-        assertThat(shop.attempts("reopened")).containsExactly("send mismatch", "reconcile succeeded");
+        assertThat(sends("reopened")).containsExactly("send mismatch");
         assertThat(shop.events("reopened")).containsSubsequence("refund.manual_review", "refund.succeeded");
+    }
+
+    private static List<String> sends(String key) {
+        return shop.attempts(key).stream()
+                .filter(attempt -> attempt != null && attempt.startsWith("send"))
+                .toList();
+    }
+
+    /** Both the refund's claim and its outflow may look it up. */
+    private static void assertOneEventAndThenLookUps(String key) {
+        assertThat(shop.evidence(key))
+                .startsWith("event succeeded", "lookup succeeded")
+                .containsOnlyOnce("event succeeded")
+                .containsOnly("event succeeded", "lookup succeeded");
     }
 
     /** Captures a payment of {@link #AMOUNT} and requests its full refund, with these ledger faults. */

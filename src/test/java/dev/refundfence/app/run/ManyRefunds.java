@@ -16,7 +16,8 @@ final class ManyRefunds {
     private static final String JOBS = """
             INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                 amount_minor, currency, reason, state, next_action, attempt, next_run_at, first_sent_at,
-                provider_refund_id, review_reason, failure_code, hold, approval_required, created_at, updated_at, closed_at)
+                provider_refund_id, review_reason, failure_code, hold, approval_required, created_at, updated_at, closed_at,
+                moved_minor, ended_unpaid)
             WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 249),
                 numbers AS (SELECT @low + a.i * 250 + b.i AS n FROM few a, few b WHERE @low + a.i * 250 + b.i <= @high),
                 refunds AS (SELECT n, LPAD(n, 8, '0') AS name, n % 1000 AS kind,
@@ -30,15 +31,19 @@ final class ManyRefunds {
                 IF(kind = 14, 'reconcile', 'send'), 1, IF(kind = 14, @now + INTERVAL 1 DAY, NULL), IF(kind = 13, NULL, at),
                 IF(kind BETWEEN 1 AND 13, NULL, CONCAT('re_', name)), IF(kind IN (11, 12), 'outcome_unknown', NULL),
                 IF(kind BETWEEN 1 AND 10, 'card_closed', NULL), IF(kind = 13, 'approval', NULL), kind = 13, at, at,
-                IF(kind BETWEEN 11 AND 14, NULL, at)
+                IF(kind BETWEEN 11 AND 14, NULL, at),
+                IF(kind BETWEEN 1 AND 14, NULL, IF(n % 23 = 0, 1999, 100 + n * 7919 % 30011)), kind BETWEEN 1 AND 10 OR kind = 15
             FROM refunds ORDER BY n""";
 
     // Each selects from refund_jobs; "@jobs" stands for the batch.
     private static final List<String> OTHER_TABLES = List.of("""
             INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor, created_at)
             SELECT scope, payment_id, provider, provider_account, CONCAT('pi_', payment_id), currency, 100000, created_at @jobs""", """
-            INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, provider_refund_id, completed_at, returned_at)
-            SELECT id, scope, payment_id, amount_minor, currency, provider_refund_id, closed_at, IF(state = 'returned', closed_at, NULL)
+            INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, amount_minor, currency,
+                source, state, proven, counted_at, confirmed_at, booked_at, reversed_at)
+            SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id, amount_minor, currency,
+                'send', IF(state = 'returned', 'reversed', 'confirmed'), IF(state = 'returned', 'failed', 'succeeded'),
+                closed_at, closed_at, closed_at, IF(state = 'returned', closed_at, NULL)
             @jobs AND state IN ('succeeded', 'returned')""", """
             INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, outcome, ended_at, ended_as, worker)
             SELECT id, 1, LPAD(id, 36, '0'), 'send', created_at, created_at, 'succeeded', created_at, 'completed', 'worker' @jobs""", """
@@ -48,12 +53,17 @@ final class ManyRefunds {
                 provider_refund_id, outcome, verified, payload, received_at, bank_reference)
             SELECT provider, provider_account, operation_key, 'send', id, 1, provider_key, provider_refund_id, 'succeeded', TRUE,
                 '{}', created_at, CONCAT('74', LPAD(id, 21, '0')) @jobs AND provider_refund_id IS NOT NULL""", """
-            INSERT INTO review_resolutions (job_id, attempt, resolution, evidence, reason, proposed_by, proposed_at, approved_by,
-                approved_at, applied_at)
-            SELECT id, 1, 'send_again', REPEAT('e', 500), REPEAT('r', 500), 'ann', created_at, 'bob', created_at, created_at
+            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+                evidence, reason, proposed_by, proposed_at, approved_by, approved_at, applied_at)
+            SELECT scope, payment_id, id, 1, REPEAT('0', 64), REPEAT('0', 32), 'applied', 'send_again', 'send 1.00 EUR',
+                REPEAT('e', 500), REPEAT('r', 500), 'ann', created_at, 'bob', created_at, created_at
             @jobs AND id % 100 = 50""", """
-            INSERT INTO operator_actions (operator, action, scope, operation_key, reason, at)
-            SELECT 'cy', 'ask', scope, operation_key, reason, created_at @jobs AND id % 100 = 13""");
+            INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, reason, at)
+            SELECT 'cy', 'ask', scope, operation_key, amount_minor, currency, reason, created_at @jobs AND id % 100 = 13""", """
+            INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, detail, reason, evidence, at)
+            SELECT who, did, scope, operation_key, amount_minor, currency, 'send_again', REPEAT('r', 500), REPEAT('e', 500), created_at
+            FROM (SELECT 'ann' AS who, 'propose_resolution' AS did UNION SELECT 'bob', 'approve_resolution') steps,
+                (SELECT scope, operation_key, amount_minor, currency, created_at @jobs AND id % 100 = 50) reviewed""");
 
     // File n has the ledger's bookings of n days ago. It lacks one refund in 500, and has another amount for one.
     private static final List<String> FILES = List.of("""
@@ -65,9 +75,9 @@ final class ManyRefunds {
             FROM days""", """
             INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry, status, amount_minor,
                 currency, may_be_converted, at)
-            SELECT DATEDIFF(@now, completed_at), job_id, provider_refund_id, '', '', 'succeeded',
-                amount_minor + (job_id % 500 = 21), currency, FALSE, completed_at
-            FROM payment_refunds WHERE completed_at >= DATE(@now) - INTERVAL 40 DAY AND completed_at < DATE(@now)
+            SELECT DATEDIFF(@now, booked_at), job_id, reference, '', '', 'succeeded',
+                amount_minor + (job_id % 500 = 21), currency, FALSE, booked_at
+            FROM outflows WHERE booked_at >= DATE(@now) - INTERVAL 40 DAY AND booked_at < DATE(@now)
                 AND job_id % 4 <> 0 AND job_id % 500 <> 22""");
 
     private ManyRefunds() {}
@@ -86,7 +96,7 @@ final class ManyRefunds {
         for (String insert : FILES) {
             sql.execute(insert);
         }
-        sql.execute("ANALYZE TABLE refund_jobs, payments, payment_refunds, refund_attempts, refund_transitions,"
+        sql.execute("ANALYZE TABLE refund_jobs, payments, outflows, refund_attempts, refund_transitions,"
                 + " provider_observations, review_resolutions, operator_actions, settlement_lines");
     }
 }

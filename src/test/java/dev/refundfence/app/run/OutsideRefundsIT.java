@@ -47,7 +47,7 @@ class OutsideRefundsIT {
                 .contains("30.00 EUR", outside.path("reference").asString());
         assertThat(outside.path("state").asString() + " from "
                         + outside.path("source").asString())
-                .isEqualTo("booked from event");
+                .isEqualTo("confirmed from event");
         assertThat(STRIPE.moved("pi_dashboard")).containsExactly(3_000L);
 
         STRIPE.setStatus("pi_dashboard", "failed");

@@ -72,8 +72,7 @@ final class PlantedViolations implements AutoCloseable {
         assertThat(inOurTables(
                         "UPDATE refund_transitions SET cause = 'returned' WHERE job_id = @job AND cause = 'completed'"))
                 .contains("I3");
-        assertThat(inOurTables("DELETE FROM payment_refunds WHERE job_id = @job"))
-                .contains("I4");
+        assertThat(inOurTables("DELETE FROM outflows WHERE job_id = @job")).contains("I4");
         assertThat(inOurTables("DELETE FROM provider_observations WHERE job_id = @job"))
                 .contains("I5");
         assertThat(inOurTables(

@@ -1,7 +1,6 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.orders.OrdersCaller;
@@ -9,7 +8,6 @@ import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.refund.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackOperators;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Cancellation;
@@ -29,10 +27,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.web.client.RestClient;
-import tools.jackson.databind.JsonNode;
 
 /** Cases that shops and operators have reported, reproduced on a running stack. */
 @Tag("service")
@@ -40,6 +35,7 @@ import tools.jackson.databind.JsonNode;
 class RealCasesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
     private static final String SCOPE = "cases";
     private static final String NO_MONEY = "\"message_code\":\"insufficient_balance_for_refund\"";
 
@@ -73,10 +69,8 @@ class RealCasesIT {
                 + caller.get("/v1/refunds/thin").text("provider_refund_id") + "\"}}";
 
         tell(thin);
-        SHOP.await(
-                "the end of the look-up",
-                "thin",
-                () -> caller.get("/v1/refunds/thin/history").body().toString().contains("refuted"));
+        OPERATORS.awaitRest(SHOP, SCOPE, "thin");
+        assertThat(SHOP.state("thin")).isEqualTo("succeeded");
         STRIPE.setStatus("pi_thin", "failed");
         tell(thin.replace("evt_thin", "evt_thin_2"));
 
@@ -92,6 +86,7 @@ class RealCasesIT {
     void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
         STRIPE.refundIn("pi_rupees", "inr");
         refund("rupees", "manual_review");
+        OPERATORS.awaitRest(SHOP, SCOPE, "rupees");
         String id = caller.get("/v1/refunds/rupees/history")
                 .body()
                 .at("/observations/0/provider_refund_id")
@@ -99,8 +94,10 @@ class RealCasesIT {
         assertThat(caller.get("/v1/refunds/rupees").text("pending_reason")).contains(id, "15.00 INR");
         String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":1500";
 
-        assertThatThrownBy(() -> resolve("rupees", "confirm_succeeded", moved, "book 15.00 EUR"))
-                .hasMessageContaining("15.00 INR moved");
+        assertThat(OPERATORS
+                        .propose(SCOPE, "rupees", "confirm_succeeded", moved)
+                        .text("detail"))
+                .contains("15.00 INR moved");
         resolve("rupees", "confirm_succeeded", moved + ",\"moved_currency\":\"INR\"", "book 15.00 INR");
 
         assertThat(caller.get("/v1/refunds/rupees").text("moved_currency")).isEqualTo("INR");
@@ -227,26 +224,7 @@ class RealCasesIT {
     }
 
     private static void resolve(String key, String resolution, String moreFields, String effect) {
-        JsonNode proposal = post(
-                STACK.operators().first(),
-                "/reviews/cases/" + key + "/resolutions",
-                "{\"resolution\":\"" + resolution + "\",\"attempt\":1,\"evidence\":\"ticket\",\"reason\":\"seen\""
-                        + moreFields + "}");
-        post(
-                STACK.operators().second(),
-                "/resolutions/" + proposal.path("id") + "/approve",
-                "{\"effect\":\"" + effect + "\"}");
-    }
-
-    private static JsonNode post(StackOperators.Operator operator, String path, String body) {
-        return RestClient.create(STACK.applicationUrl())
-                .post()
-                .uri("/operator/v1" + path)
-                .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .retrieve()
-                .body(JsonNode.class);
+        OPERATORS.approve(OPERATORS.propose(SCOPE, key, resolution, moreFields), effect);
     }
 
     private static void tell(String event) {

@@ -45,7 +45,12 @@ class ReviewIT {
     @Test
     void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws TimeoutException {
         shop.capture("pay-1", 1500, "TWD");
-        shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500");
+        shop.ledger()
+                .inject(
+                        "odd-1",
+                        "webhook_never",
+                        "wrong_amount by_minor=-500",
+                        "wrong_amount on=look_up by_minor=-500");
         shop.refunds().request(RefundOrder.of(SCOPE, "odd-1", "pay-1", 1500, "TWD"));
         shop.awaitState("odd-1", "manual_review");
 
@@ -60,12 +65,18 @@ class ReviewIT {
                         "review",
                         "resolve",
                         "odd-1",
+                        "--version",
+                        refunds("review", "show", "odd-1").replaceFirst("(?s).*?Version (\\w+).*", "$1"),
                         "--resolution",
                         "confirm_succeeded",
                         "--evidence",
                         "ticket 7",
                         "--reason",
                         "the ledger shows 15.00",
+                        "--version",
+                        shown.replaceFirst("(?s).*--version (\\w+).*", "$1"),
+                        "--moved",
+                        "1500",
                         "--provider-refund-id",
                         id))
                 .contains("waits for another person");

@@ -26,7 +26,8 @@ enum Route {
         return switch (this) {
             case PLAIN, REFUSED -> Stream.of();
             case REPLY_LOST -> Stream.of("cut_reply times=1");
-            case ODD_AMOUNT -> Stream.of("wrong_amount times=1");
+            // A truthful look-up of its outflow could overtake the write, and there would be no review.
+            case ODD_AMOUNT -> Stream.of("wrong_amount times=1", "wrong_amount on=look_up times=1");
         };
     }
 }

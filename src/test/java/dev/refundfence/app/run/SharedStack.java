@@ -67,6 +67,8 @@ final class SharedStack {
                                         "disputes",
                                         "reads",
                                         "approvals",
+                                        "between",
+                                        "limited",
                                         "desk-shop",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
@@ -83,6 +85,8 @@ final class SharedStack {
                         .with("REFUNDS_APPROVAL_ABOVE_JPY", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_REVIEW_FOUREYESABOVE_CHF", "5000")
+                        .with("REFUNDS_CLIENTS_LIMITED_LIMITS_EUR", "10000")
                         .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")

@@ -204,10 +204,10 @@ final class Shop implements AutoCloseable {
 
     /** The refund's booked amount and its payment's reserved amount, in minor units: {@code 1500, reserved 0}. */
     String booked(String operationKey) {
-        return ours.sql("SELECT CONCAT(COALESCE((SELECT SUM(r.amount_minor) FROM payment_refunds r"
-                        + " WHERE r.job_id = j.id AND r.returned_at IS NULL), 0), ', reserved ', p.reserved_minor)"
-                        + " FROM refund_jobs j JOIN payments p ON p.scope = j.scope AND p.payment_id = j.payment_id"
-                        + " WHERE j.scope = ? AND j.operation_key = ?")
+        return ours.sql("SELECT CONCAT(COALESCE((SELECT SUM(r.amount_minor) FROM outflows r WHERE r.job_id = j.id"
+                        + " AND r.booked_at IS NOT NULL AND r.state = 'confirmed'), 0), ', reserved ',"
+                        + " p.reserved_minor) FROM refund_jobs j JOIN payments p ON p.scope = j.scope"
+                        + " AND p.payment_id = j.payment_id WHERE j.scope = ? AND j.operation_key = ?")
                 .params(scope, operationKey)
                 .query(String.class)
                 .single();

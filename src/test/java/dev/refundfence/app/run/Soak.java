@@ -92,6 +92,7 @@ record Soak(Stack stack, Shop shop, RefundProbe probe, List<Instance> killed, In
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         ledger.retryWebhooksNow();
         shop.awaitZero("events that the ledger has not delivered yet", ledger::undelivered);
+        shop.awaitZero("outflows in doubt", new OperatorProbe(stack)::hints);
         shop.awaitZero("refunds with unread evidence", shop::unread);
         shop.awaitIdle();
     }

@@ -75,6 +75,20 @@ class FileCheckTest {
     }
 
     @Test
+    void adyens_chargebacks_are_read_and_a_second_one_in_the_same_batch_is_no_repetition() throws IOException {
+        String row = "Shop,8801,2026-12-23 12:00:00,CET,%s,8809,EUR,%s,,,7\n";
+        String rows = row.formatted("Chargeback", "47.00,")
+                + row.formatted("ChargebackReversed", ",47.00")
+                + row.formatted("SecondChargeback", "47.00,");
+
+        assertThat(lines(check(SettlementFormat.ADYEN, FILES.get(SettlementFormat.ADYEN) + rows)))
+                .endsWith(
+                        "5 8809 chargeback 47.00 EUR [8801] null",
+                        "6 8809 chargeback_reversed 47.00 EUR [8801] null",
+                        "7 8809 chargeback 47.00 EUR [8801] null");
+    }
+
+    @Test
     void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
         FileCheck check = check(SettlementFormat.PAYPAL);
 
@@ -85,6 +99,8 @@ class FileCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             STRIPE | -25.00              | -25                 | line 3: gross is '-25' and must be like 1250.00; bring the file as it was downloaded
+            PLAIN  | succeeded           | chargeback          | status must be succeeded, failed or returned
+            STRIPE | refund_failure      | dispute             | negative for a dispute
             STRIPE | -25.00              | -25,00              | line 3: gross is '-25,00'
             STRIPE | -25.00              | -1,025.00           | line 3: gross is '-1,025.00'
             STRIPE | -25.00              | -2.500              | line 3: gross is '-2.500'

@@ -33,9 +33,10 @@ public final class SeededBooks implements AutoCloseable {
         String url = schema.url() + (schema.url().contains("?") ? "&" : "?") + "rewriteBatchedStatements=true";
         connection = DriverManager.getConnection(url, schema.user(), schema.password());
         jobs = connection.prepareStatement("INSERT INTO refund_jobs (scope, operation_key, payment_id, provider,"
-                + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, review_reason,"
+                + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, moved_minor,"
+                + " review_reason,"
                 + " created_at, updated_at, closed_at, request_hash, next_action)"
-                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
+                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
         payments = connection.prepareStatement("INSERT INTO payments (scope, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
     }
@@ -44,6 +45,7 @@ public final class SeededBooks implements AutoCloseable {
     public void refund(String key, String providerRefundId, String state, Money amount, Instant at)
             throws SQLException {
         boolean inReview = state.equals("manual_review");
+        boolean booked = Set.of("succeeded", "returned").contains(state);
         LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
         add(
                 jobs,
@@ -56,7 +58,8 @@ public final class SeededBooks implements AutoCloseable {
                 amount.minor(),
                 amount.currency(),
                 state,
-                Set.of("succeeded", "returned").contains(state) ? providerRefundId : null,
+                booked ? providerRefundId : null,
+                booked ? amount.minor() : null,
                 inReview ? "outcome_unknown" : null,
                 time,
                 time,
@@ -94,9 +97,12 @@ public final class SeededBooks implements AutoCloseable {
         try (Statement sql = connection.createStatement()) {
             String added = " FROM refund_jobs FORCE INDEX (ix_refund_jobs_scope) WHERE scope = '" + scope
                     + "' AND id > " + bookedUpTo;
-            sql.execute("INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency,"
-                    + " provider_refund_id, completed_at, returned_at) SELECT id, scope, payment_id, amount_minor,"
-                    + " currency, provider_refund_id, closed_at, IF(state = 'returned', closed_at, NULL)" + added
+            sql.execute("INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id,"
+                    + " amount_minor, currency, source, state, proven, counted_at, confirmed_at, booked_at, reversed_at)"
+                    + " SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id,"
+                    + " amount_minor, currency, 'send', IF(state = 'returned', 'reversed', 'confirmed'),"
+                    + " IF(state = 'returned', 'failed', 'succeeded'), closed_at, closed_at, closed_at,"
+                    + " IF(state = 'returned', closed_at, NULL)" + added
                     + " AND provider_refund_id IS NOT NULL");
             try (var last = sql.executeQuery("SELECT MAX(id)" + added)) {
                 last.next();

@@ -69,6 +69,8 @@ public final class StandInStripe implements AutoCloseable {
     private record Stored(String form, Reply reply) {}
 
     private static final Reply NO_REPLY = new Reply(0, "");
+    private static final String ASKS_FOR_BANK_DETAILS =
+            "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -82,6 +84,7 @@ public final class StandInStripe implements AutoCloseable {
     private final Map<String, Runnable> beforeReply = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, String> disputes = new HashMap<>();
+    private final Map<String, Long> released = new HashMap<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
 
     public StandInStripe() throws IOException {
@@ -100,6 +103,13 @@ public final class StandInStripe implements AutoCloseable {
     /** Adds a payment; {@code captured} is in Stripe's unit. */
     public synchronized void capture(String payment, long captured, String currency) {
         payments.put(payment, new Payment(captured, currency, ""));
+    }
+
+    /** Adds a partial capture whose released rest is its first refund, as before API version 2025-03-31. */
+    public synchronized void capturePart(String payment, long captured, long rest, String currency) {
+        capture(payment, captured, currency);
+        released.put(payment, rest);
+        refundByHand(payment, rest);
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. */
@@ -142,6 +152,11 @@ public final class StandInStripe implements AutoCloseable {
         beforeReply.put(payment, action);
     }
 
+    /** Runs the action once, after the next read of this payment was evaluated and before its reply. */
+    public synchronized void afterReading(String payment, Runnable action) {
+        beforeReply.put("/v1/payment_intents/" + payment, action);
+    }
+
     /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
     public synchronized void refuseNext(String payment, String errorFields) {
         refusals.put(payment, errorFields);
@@ -170,7 +185,11 @@ public final class StandInStripe implements AutoCloseable {
 
     /** The amounts of this payment's refunds that are neither failed nor cancelled, in Stripe's unit. */
     public synchronized List<Long> moved(String payment) {
-        return of(payment).stream().filter(Refund::moved).map(Refund::amount).toList();
+        return of(payment).stream()
+                .skip(released.containsKey(payment) ? 1 : 0)
+                .filter(Refund::moved)
+                .map(Refund::amount)
+                .toList();
     }
 
     /** The amounts of this payment's failed or cancelled refunds, in Stripe's unit. */
@@ -209,11 +228,11 @@ public final class StandInStripe implements AutoCloseable {
         try (exchange) {
             Map<String, String> fields = fields(exchange.getRequestURI().getRawQuery());
             String path = exchange.getRequestURI().getPath();
-            answer(
-                    exchange,
-                    path.endsWith("/disputes")
-                            ? disputeList(fields.get("payment_intent"))
-                            : intent(path.substring(path.lastIndexOf('/') + 1), fields.get("expand[]")));
+            Reply reply = path.endsWith("/disputes")
+                    ? disputeList(fields.get("payment_intent"))
+                    : intent(path.substring(path.lastIndexOf('/') + 1), fields.get("expand[]"));
+            runBeforeReply(path);
+            answer(exchange, reply);
         }
     }
 
@@ -231,10 +250,12 @@ public final class StandInStripe implements AutoCloseable {
         if (payment == null) {
             return error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
         }
-        long refunded = moved(id).stream().mapToLong(Long::longValue).sum();
-        String charge = """
-            {"id":"ch_1","object":"charge","amount":%1$d,"amount_captured":%1$d,"amount_refunded":%2$d,"disputed":%3$b}\
-            """.formatted(payment.captured(), refunded, disputes.containsKey(id));
+        long rest = released.getOrDefault(id, 0L);
+        long refunded = rest + moved(id).stream().mapToLong(Long::longValue).sum();
+        String charge =
+                """
+            {"id":"ch_1","object":"charge","amount":%d,"amount_captured":%d,"amount_refunded":%d,"disputed":%b}\
+            """.formatted(payment.captured() + rest, payment.captured(), refunded, disputes.containsKey(id));
         String latest = "latest_charge".equals(expand) ? charge : "\"ch_1\"";
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%d,"currency":"%s",%s"latest_charge":%s}\
@@ -333,7 +354,7 @@ public final class StandInStripe implements AutoCloseable {
     private String json(Refund refund) {
         return """
             {"id":"%s","object":"refund","amount":%d,"currency":"%s","payment_intent":"%s","charge":"ch_1","metadata":%s,\
-            "status":"%s"}\
+            %s"status":"%s"}\
             """.formatted(
                         refund.id(),
                         refund.amount(),
@@ -341,6 +362,7 @@ public final class StandInStripe implements AutoCloseable {
                                 refund.payment(), payments.get(refund.payment()).currency()),
                         refund.payment(),
                         refund.metadata(),
+                        refund.status().equals("requires_action") ? ASKS_FOR_BANK_DETAILS : "",
                         refund.status());
     }
 

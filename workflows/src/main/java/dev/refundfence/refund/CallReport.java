@@ -9,11 +9,11 @@ public record CallReport(Verdict verdict, String heard) {
 
     /** What the write would decide now. */
     public enum Verdict {
-        /** Book the refund, or leave a closed one as it is. */
+        /** Book the refund. */
         COMPLETE,
         /** Call again later. */
         RESCHEDULE,
-        /** Book that no money moved, or that it came back. */
+        /** Book that no money moved. */
         FAIL,
         /** Open a review. */
         MANUAL_REVIEW,
@@ -27,18 +27,6 @@ public record CallReport(Verdict verdict, String heard) {
                 case Decision.Reschedule r -> RESCHEDULE;
                 case Decision.Fail f -> FAIL;
                 case Decision.Review r -> MANUAL_REVIEW;
-            };
-        }
-
-        /** For a decision about a closed refund. */
-        public static Verdict of(VerifyDecision decision) {
-            return switch (decision) {
-                case VerifyDecision.Refuted r -> COMPLETE;
-                case VerifyDecision.Unconfirmed u -> RESCHEDULE;
-                case VerifyDecision.Returned b -> FAIL;
-                case VerifyDecision.Confirmed c -> MANUAL_REVIEW;
-                case VerifyDecision.PaidTwice p -> MANUAL_REVIEW;
-                case VerifyDecision.GivenUp g -> MANUAL_REVIEW;
             };
         }
     }

@@ -26,13 +26,25 @@ public record CallResult(
      * @param payload the body without secrets and personal data, truncated
      * @param providerRefundId the refund in the reply, even if it does not match our order; null if none
      * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
+     * @param hint what it says about other money of the payment; null if nothing
      */
     public record Reply(
             String statusWord,
             @Nullable Money amount,
             String payload,
             @Nullable String providerRefundId,
-            @Nullable String bankReference) {
+            @Nullable String bankReference,
+            @Nullable PaymentHint hint) {
+
+        /** A reply that says nothing about the rest of the payment. */
+        public Reply(
+                String statusWord,
+                @Nullable Money amount,
+                String payload,
+                @Nullable String providerRefundId,
+                @Nullable String bankReference) {
+            this(statusWord, amount, payload, providerRefundId, bankReference, null);
+        }
         /** A reply without a refund id or bank reference. */
         public Reply(String statusWord, @Nullable Money amount, String payload) {
             this(statusWord, amount, payload, null, null);

@@ -34,6 +34,10 @@ public enum Cause {
     CONFIRM_NOTHING_MOVED,
     /** Two operators recorded that the customer got the money another way, such as by bank transfer. */
     PAID_ANOTHER_WAY,
+    /** Two operators said that other money has paid the same debt. */
+    ALREADY_PAID,
+    /** Two operators said that the other money was for other debts, so the refund is sent. */
+    BOTH_OWED,
     /** The money came back after a booked success. */
     RETURNED;
 

@@ -34,6 +34,15 @@ public record Dispute(
         /** The customer keeps the money. */
         LOST;
 
+        /** What that means for money that the bank has taken. */
+        public ReportedRefund.Status ofMoney() {
+            return switch (this) {
+                case OPEN -> ReportedRefund.Status.PENDING;
+                case WON -> ReportedRefund.Status.FAILED;
+                case LOST -> ReportedRefund.Status.SUCCEEDED;
+            };
+        }
+
         /** The stored value. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);

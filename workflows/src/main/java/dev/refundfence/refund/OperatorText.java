@@ -59,17 +59,4 @@ public final class OperatorText {
                         "review: " + r.reason().word() + ", because " + r.why().text();
                 });
     }
-
-    /** Describes a decision about a closed refund. */
-    public static String decision(VerifyDecision decision) {
-        return line(
-                switch (decision) {
-                    case VerifyDecision.Returned b -> "returned: " + b.code();
-                    case VerifyDecision.Confirmed c -> "the money moved after all: an operator must book it";
-                    case VerifyDecision.Unconfirmed u -> "not confirmed, look again in " + time(u.after());
-                    case VerifyDecision.Refuted r -> "it is as booked";
-                    case VerifyDecision.PaidTwice p -> "a second success was reported: an operator must decide";
-                    case VerifyDecision.GivenUp g -> "never confirmed: an operator is notified";
-                });
-    }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
@@ -272,6 +273,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     /** How many requests a first send usually takes. Each call takes that many permits from the rate limit. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
+    }
+
+    /** Whether a refund that has failed can never pay under the same id. */
+    public boolean isFailureFinal() {
+        return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
     /** How long before the key expires a resend must begin, so that it arrives in time. */

@@ -30,7 +30,7 @@ public record ProviderEvent(
     /** The outcome of an event that reports a change without saying what changed. */
     public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
 
-    /** An event with the outcome {@link #CHANGED}. It calls for a look-up, even of a booked refund. */
+    /** An event with the outcome {@link #CHANGED}. It calls for a look-up. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
                 id,

@@ -38,6 +38,21 @@ public record RefundFacts(
         return begunSends().map(Call::begun).max(Comparator.naturalOrder());
     }
 
+    /** When the latest send began that has got no answer; empty if there is none. */
+    public Optional<Instant> lastUnansweredSendAt() {
+        return openSends().stream()
+                .filter(send -> send.outcome() == null || send.outcome().equals(new ProviderOutcome.Unknown("").word()))
+                .map(Call::begun)
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Whether a look-up was claimed at this time or later. */
+    public boolean isLookedUpSince(Instant time) {
+        return calls.stream()
+                .anyMatch(call ->
+                        call.kind() == NextAction.RECONCILE && !call.claimedAt().isBefore(time));
+    }
+
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty() && calls.getLast().isFailureBegunAfter(time);

@@ -8,15 +8,15 @@ public enum RefundState {
     READY,
     /** In: a claim or a takeover. Out: the holder's write, or a takeover after the lease has expired. */
     RUNNING,
-    /** In: the holder with a verified provider refund id, an operator with evidence. Out: only a proven return. */
+    /** In: the holder with a verified provider refund id, an operator with evidence. Out: the reversal of its outflow, or operators. */
     SUCCEEDED,
     /** In: the holder on a definite failure, acceptance on a stored refusal, an operator. Out: only an operator with evidence. */
     FAILED,
     /** In: the holder, with a reason. Out: an operator's resolution, or new evidence. */
     MANUAL_REVIEW,
-    /** In: a success whose money came back. Final. */
+    /** In: a success whose money came back. Out: only an operator with evidence. */
     RETURNED,
-    /** In: a cancel before any send began. Final. */
+    /** In: a cancel before any send began. Out: only an operator with evidence. */
     CANCELLED;
 
     /** The stored value. */
@@ -29,7 +29,7 @@ public enum RefundState {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refund has ended. Only late evidence can still change it. */
+    /** Whether the refund has ended. Only its outflows and operators can still change it. */
     public boolean isClosed() {
         return switch (this) {
             case SUCCEEDED, FAILED, RETURNED, CANCELLED -> true;

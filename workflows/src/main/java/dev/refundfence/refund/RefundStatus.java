@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextAction what the next claim will do; means nothing once closed
  * @param attempt the newest claim
- * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, on hold, and when it is
- *     closed and no evidence contradicts that
+ * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, on hold, and when it is closed
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */
@@ -24,11 +23,6 @@ public record RefundStatus(
         @Nullable Duration dueIn,
         @Nullable String reason,
         @Nullable String providerRefundId) {
-
-    /** Whether the refund is open, or closed with evidence that contradicts its state. */
-    public boolean hasWork() {
-        return !state.isClosed() || dueIn != null;
-    }
 
     /** A copy that is due after {@code wait}, with that reason. */
     public RefundStatus delayed(Duration wait, String why) {

@@ -40,16 +40,10 @@ public final class RefundTransitions {
         RESERVE,
         /** Turns the reservation into a refunded amount. */
         BOOK,
-        /** Books a refunded amount whose reservation was released before, even beyond what was captured. */
-        BOOK_UNRESERVED,
         /** Frees the reserved amount. */
         RELEASE,
-        /** Subtracts from the refunded amount, so that it can be refunded again. */
-        REOPEN,
-        /** Turns the reservation into outside money. */
-        TRANSFER,
-        /** Books outside money without a reservation, even beyond what was captured. */
-        TRANSFER_UNRESERVED
+        /** Computes the balance anew from the payment's refunds and outflows. */
+        RECOUNT
     }
 
     private static final String PAID_ANOTHER_WAY = "refund.paid_another_way";
@@ -67,13 +61,25 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, Cause.REOPENED, READY, Booking.NONE, null),
             new Row(MANUAL_REVIEW, Cause.LOOK_UP_AGAIN, READY, Booking.NONE, null),
             new Row(MANUAL_REVIEW, Cause.SEND_AGAIN, READY, Booking.NONE, null),
-            new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK, "refund.succeeded"),
+            new Row(MANUAL_REVIEW, Cause.BOTH_OWED, READY, Booking.NONE, null),
+            new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.RECOUNT, "refund.succeeded"),
             new Row(MANUAL_REVIEW, Cause.CONFIRM_NOTHING_MOVED, FAILED, Booking.RELEASE, "refund.failed"),
-            new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.BOOK_UNRESERVED, "refund.succeeded"),
-            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.REOPEN, "refund.returned"),
-            new Row(MANUAL_REVIEW, Cause.PAID_ANOTHER_WAY, FAILED, Booking.TRANSFER, PAID_ANOTHER_WAY),
-            new Row(FAILED, Cause.PAID_ANOTHER_WAY, FAILED, Booking.TRANSFER_UNRESERVED, PAID_ANOTHER_WAY),
-            new Row(RETURNED, Cause.PAID_ANOTHER_WAY, RETURNED, Booking.TRANSFER_UNRESERVED, PAID_ANOTHER_WAY));
+            new Row(MANUAL_REVIEW, Cause.PAID_ANOTHER_WAY, FAILED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(MANUAL_REVIEW, Cause.ALREADY_PAID, FAILED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, Booking.RECOUNT, "refund.returned"),
+            // Operators tell the caller what the outflows of a closed refund say.
+            new Row(SUCCEEDED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.RECOUNT, "refund.succeeded"),
+            new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.RECOUNT, "refund.succeeded"),
+            new Row(RETURNED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.RECOUNT, "refund.succeeded"),
+            new Row(CANCELLED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, Booking.RECOUNT, "refund.succeeded"),
+            new Row(SUCCEEDED, Cause.CONFIRM_NOTHING_MOVED, FAILED, Booking.RECOUNT, "refund.failed"),
+            new Row(FAILED, Cause.CONFIRM_NOTHING_MOVED, FAILED, Booking.RECOUNT, "refund.failed"),
+            new Row(RETURNED, Cause.CONFIRM_NOTHING_MOVED, RETURNED, Booking.RECOUNT, "refund.returned"),
+            new Row(SUCCEEDED, Cause.PAID_ANOTHER_WAY, RETURNED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(FAILED, Cause.PAID_ANOTHER_WAY, FAILED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(RETURNED, Cause.PAID_ANOTHER_WAY, RETURNED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(FAILED, Cause.ALREADY_PAID, FAILED, Booking.RECOUNT, PAID_ANOTHER_WAY),
+            new Row(RETURNED, Cause.ALREADY_PAID, RETURNED, Booking.RECOUNT, PAID_ANOTHER_WAY));
 
     /** The table's key. */
     record Before(@Nullable RefundState from, Cause cause) {}

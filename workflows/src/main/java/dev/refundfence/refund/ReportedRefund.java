@@ -1,6 +1,7 @@
 package dev.refundfence.refund;
 
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,28 @@ public record ReportedRefund(
         /** It moved no money, or the money came back. */
         FAILED,
         /** Not told, or told in a word that we do not know. */
-        UNKNOWN
+        UNKNOWN;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static Status of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** Our own refund, as ordered, as far as this outcome names it; else null. */
+    public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money ordered) {
+        String id = outcome.namedRefundId();
+        Status status = switch (outcome) {
+            case ProviderOutcome.Succeeded succeeded -> Status.SUCCEEDED;
+            case ProviderOutcome.Failed failed -> Status.FAILED;
+            default -> Status.PENDING;
+        };
+        return id == null ? null : new ReportedRefund(id, List.of(), ordered, status);
     }
 
     /** What it means for the refund of ours that it may turn out to be. Only a hint: its amount was never compared. */

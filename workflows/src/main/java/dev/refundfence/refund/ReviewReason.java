@@ -22,7 +22,7 @@ public enum ReviewReason {
     PAYMENT_DISPUTED,
     /** Money was given back in another way while the refund waited, and too little is left for it. */
     EXCEEDS_REFUNDABLE,
-    /** A refund made elsewhere may have paid the same debt, so no send may begin. */
+    /** A refund made elsewhere, a chargeback or a transfer may have paid the same debt, so no send may begin. */
     REFUNDED_OUTSIDE,
     /** The provider has captured less of the payment than the caller has registered. */
     CAPTURED_LESS,

@@ -5,8 +5,8 @@ import dev.refundfence.refund.PaymentRead.NoAnswer;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.PaymentRead.Shown;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
-import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,48 +28,17 @@ public final class SendRules {
      */
     public record Route(@Nullable String pause, boolean serverChanged, boolean keyTooOld) {}
 
-    /**
-     * The refund that would be sent.
-     *
-     * @param amountMinor minor units of the payment's currency
-     * @param lacksApproval whether it needs an approval and has none
-     * @param transferUnapproved whether an operator says that it was paid another way, and no second one has answered
-     * @param overruledAt when the newest review about an outside refund was opened that operators answered with a send; null if none
-     */
-    public record Refund(
-            long amountMinor,
-            Instant acceptedAt,
-            boolean lacksApproval,
-            boolean transferUnapproved,
-            @Nullable Instant overruledAt) {}
+    /** The refund that would be sent. {@code lacksApproval}: whether it needs an approval and has none. */
+    public record Refund(long id, long amountMinor, boolean lacksApproval) {}
 
     /**
      * Its payment.
      *
-     * @param disputeLostAt when we learnt of its newest lost dispute; null if it has none
-     * @param exceeded whether its open refunds and what was given back add up to more than was captured
-     * @param outsideRefunds those that count against its balance, the oldest first
+     * @param exceeded whether its open refunds and its outflows add up to more than was captured
+     * @param books null if all its outflows are plain, because no rule reads those
      */
     public record Payment(
-            boolean disputed, @Nullable Instant disputeLostAt, boolean exceeded, List<OutsideRefund> outsideRefunds) {
-
-        /** Takes a copy. */
-        public Payment {
-            outsideRefunds = List.copyOf(outsideRefunds);
-        }
-    }
-
-    /**
-     * A refund of the payment that we did not order, such as one from the provider's dashboard.
-     *
-     * @param reference the provider's id
-     * @param amount as reported; null if unknown
-     * @param countedMinor what it takes from the balance, in minor units of the payment's currency
-     * @param countedAt since when it does
-     * @param awaitsLookUp whether only a hint shows it so far
-     */
-    public record OutsideRefund(
-            String reference, @Nullable Money amount, long countedMinor, Instant countedAt, boolean awaitsLookUp) {}
+            boolean disputed, boolean exceeded, @Nullable PaymentBooks books) {}
 
     /**
      * The provider's word on the payment, where the contract asks for it.
@@ -156,9 +125,9 @@ public final class SendRules {
     }
 
     private static @Nullable Refused refusal(Refund refund, Payment payment) {
-        // Even if the rest of the payment would cover it: a customer who waits for a refund often disputes that very
-        // amount.
-        if (payment.disputeLostAt() != null && !payment.disputeLostAt().isBefore(refund.acceptedAt())) {
+        PaymentBooks books = payment.books();
+        // Even if the rest would cover it: a customer who waits for a refund often disputes that very amount.
+        if (books != null && books.hasLostDisputeSince(books.refund(refund.id()))) {
             return new Refused(StopReason.DISPUTE_LOST);
         }
         if (refund.lacksApproval()) {
@@ -167,16 +136,17 @@ public final class SendRules {
         if (payment.disputed()) {
             return new Refused(StopReason.DISPUTED);
         }
-        if (refund.transferUnapproved()) {
+        List<Outflow> awaited = books == null ? List.of() : books.awaited();
+        if (awaited.stream()
+                .anyMatch(
+                        other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.pays(), refund.id()))) {
             return new Refused(StopReason.TRANSFER_UNAPPROVED, "it may have been paid another way");
         }
-        List<OutsideRefund> suspects = payment.outsideRefunds().stream()
-                .filter(other -> payment.exceeded() || mayHavePaid(other, refund))
-                .toList();
         // A hint may be about one of our own refunds, or false. That must not cost an operator's time.
-        if (suspects.stream().anyMatch(OutsideRefund::awaitsLookUp)) {
+        if (!awaited.isEmpty()) {
             return new Refused(
-                    StopReason.OUTSIDE_REPORTED, "another refund of this payment was reported and is being looked up");
+                    StopReason.OUTSIDE_REPORTED,
+                    awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet");
         }
         // Which of the payment's refunds is the one that was already given back is for a person to say.
         if (payment.exceeded()) {
@@ -184,21 +154,10 @@ public final class SendRules {
                     StopReason.EXCEEDS_REFUNDABLE,
                     "money was given back in another way meanwhile, and too little of the payment is left");
         }
-        return suspects.isEmpty() ? null : refundedOutside(suspects.getLast());
-    }
-
-    // The caller cannot have known of an outside refund that we learnt of after it asked.
-    private static boolean mayHavePaid(OutsideRefund other, Refund refund) {
-        boolean overruled = refund.overruledAt() != null && !other.countedAt().isAfter(refund.overruledAt());
-        return !overruled
-                && (other.countedMinor() == refund.amountMinor()
-                        || !other.countedAt().isBefore(refund.acceptedAt()));
-    }
-
-    private static Refused refundedOutside(OutsideRefund other) {
-        String amount = other.amount() == null ? "money" : other.amount().toString();
-        return new Refused(
-                StopReason.REFUNDED_OUTSIDE,
-                amount + " of this payment was refunded elsewhere, as " + other.reference());
+        List<Outflow> suspects = books == null ? List.of() : books.suspectsOfSend(books.refund(refund.id()));
+        return suspects.isEmpty()
+                ? null
+                : new Refused(
+                        StopReason.REFUNDED_OUTSIDE, suspects.getLast().describe() + " may have paid the same debt");
     }
 }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param line its number in the file, from 1
  * @param providerKey our key; null if the file has none
- * @param providerRefundId the provider's id of the refund
- * @param amount what was refunded
+ * @param providerRefundId the provider's id of the refund, or of the dispute
+ * @param amount what moved
  * @param status the refund's status in the file
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
  * @param entry tells one booking of this refund at the provider from another, and is the same in every report of that
@@ -70,21 +69,27 @@ public record SettlementLine(
         return isComparableTo(ours) && !amount.equals(ours);
     }
 
-    /** The status of a settled refund. */
+    /** What became of the money. */
     public enum Status {
         /** The money moved. */
         SUCCEEDED,
         /** No money moved. */
         FAILED,
         /** The money moved and came back. */
-        RETURNED;
+        RETURNED,
+        /** The customer's bank took the money back. The line has the dispute's id. */
+        CHARGEBACK,
+        /** The money of a chargeback came back. The line has the dispute's id. */
+        CHARGEBACK_REVERSED;
 
-        /** Throws {@link IllegalArgumentException} for an unknown status. */
+        /** Whether the line is about a dispute, and not about a refund. */
+        public boolean isOfDispute() {
+            return this == CHARGEBACK || this == CHARGEBACK_REVERSED;
+        }
+
+        /** Parses a stored value. */
         public static Status of(String word) {
-            return Stream.of(values())
-                    .filter(status -> status.word().equals(word))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
+            return valueOf(word.toUpperCase(Locale.ROOT));
         }
 
         /** The value in files. */
@@ -93,7 +98,7 @@ public record SettlementLine(
         }
     }
 
-    /** This line as evidence. */
+    /** This line of a refund as evidence. */
     public ProviderEvent event() {
         return new ProviderEvent(
                 String.valueOf(line),
@@ -109,7 +114,9 @@ public record SettlementLine(
                 providerRefundId,
                 providerPaymentIds,
                 amount,
-                status == Status.SUCCEEDED ? ReportedRefund.Status.SUCCEEDED : ReportedRefund.Status.FAILED);
+                status == Status.SUCCEEDED || status == Status.CHARGEBACK
+                        ? ReportedRefund.Status.SUCCEEDED
+                        : ReportedRefund.Status.FAILED);
     }
 
     private ProviderOutcome meaning(CallOrder order) {

@@ -28,11 +28,11 @@ public enum StopReason {
     DISPUTED(Effect.WAIT, ReviewReason.PAYMENT_DISPUTED),
     /** An operator has recorded that the refund was paid another way, and that is neither approved nor dismissed. */
     TRANSFER_UNAPPROVED(Effect.REVIEW, ReviewReason.TRANSFER_UNAPPROVED),
-    /** Another refund of the payment was reported, and its look-up has not confirmed or refuted it yet. */
-    OUTSIDE_REPORTED(Effect.WAIT),
+    /** Another outflow of the payment was reported, and is not confirmed or refuted yet. */
+    OUTSIDE_REPORTED(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
     /** Money was given back in another way, and the payment no longer covers its open refunds. */
     EXCEEDS_REFUNDABLE(Effect.REVIEW_UNLESS_IN_DOUBT, ReviewReason.EXCEEDS_REFUNDABLE),
-    /** A refund made elsewhere may have paid the same debt. The note names that refund. */
+    /** Another outflow may have paid the same debt. The note names it. */
     REFUNDED_OUTSIDE(Effect.REVIEW, ReviewReason.REFUNDED_OUTSIDE),
     /** The contract requires the payment to be read first, and begin-call was given no answer. */
     PAYMENT_UNREAD(Effect.WAIT),

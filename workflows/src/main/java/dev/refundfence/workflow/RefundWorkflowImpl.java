@@ -62,7 +62,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             if (refund != null && claim.fence() != null) {
                 refund = callAndWrite(claim.fence(), refund);
             }
-            if (refund != null && refund.hasWork()) {
+            if (refund != null && !refund.state().isClosed()) {
                 waitUntilDue(refund);
             } else if (requests.isEmpty()) {
                 return view.ended(refund);

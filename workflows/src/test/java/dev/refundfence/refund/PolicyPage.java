@@ -18,7 +18,7 @@ final class PolicyPage {
 
                     %s
 
-                After each call, `RefundPolicy` decides what happens to an open refund. (`VerifyPolicy` decides for a closed one.)
+                After each call, `RefundPolicy` decides what happens to an open refund. A closed one is never claimed; see [outflows](outflows.md).
 
                 - The **outcome** is the combined result of all evidence, not only of the last reply.
                 - An **open send** is one that may have reached the provider. `reconcile` is the name of the look-up step.

@@ -60,12 +60,17 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void a_closed_state_is_left_only_by_a_return_or_an_operator_with_proof() {
+    void a_closed_refund_never_opens_again_and_changes_only_by_a_return_or_an_operator() {
         assertThat(rows())
-                .filteredOn(row -> row.from() != null && row.from().isClosed() && row.to() != row.from())
-                .containsExactlyInAnyOrder(
-                        RefundTransitions.of(RefundState.SUCCEEDED, Cause.RETURNED),
-                        RefundTransitions.of(RefundState.FAILED, Cause.CONFIRM_SUCCEEDED));
+                .filteredOn(row -> row.from() != null && row.from().isClosed())
+                .allMatch(row -> row.to().isClosed() && row.money() == Booking.RECOUNT)
+                .extracting(Row::cause)
+                .containsOnly(
+                        Cause.RETURNED,
+                        Cause.CONFIRM_SUCCEEDED,
+                        Cause.CONFIRM_NOTHING_MOVED,
+                        Cause.PAID_ANOTHER_WAY,
+                        Cause.ALREADY_PAID);
     }
 
     @Test
@@ -83,12 +88,9 @@ class RefundTransitionsTest {
                             case NONE -> from + " to " + from;
                             case RESERVE -> "free to reserved";
                             case BOOK -> "reserved to refunded";
-                            case BOOK_UNRESERVED -> "free to refunded";
+
                             case RELEASE -> "reserved to free";
-                            // Outside money is no refund of ours.
-                            case TRANSFER -> "reserved to free";
-                            case TRANSFER_UNRESERVED -> "free to free";
-                            case REOPEN -> "refunded to free";
+                            case RECOUNT -> from + (row.to() == RefundState.SUCCEEDED ? " to refunded" : " to free");
                         });
     }
 
@@ -97,8 +99,13 @@ class RefundTransitionsTest {
     void acceptance_review_and_every_end_have_an_event(Row row) {
         boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
         String ofState = told ? "refund." + row.to().word() : null;
-        boolean ofCause = row.cause() == Cause.ACCEPTED || row.cause() == Cause.PAID_ANOTHER_WAY;
-        assertThat(row.event()).isEqualTo(ofCause ? "refund." + row.cause().word() : ofState);
+        String expected = switch (row.cause()) {
+            case ACCEPTED -> "refund.accepted";
+            case PAID_ANOTHER_WAY, ALREADY_PAID -> "refund.paid_another_way";
+            default -> ofState;
+        };
+
+        assertThat(row.event()).isEqualTo(expected);
     }
 
     private static String keptAs(RefundState state) {

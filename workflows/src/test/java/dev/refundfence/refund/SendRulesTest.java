@@ -4,16 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.PaymentRead.Refunds;
-import dev.refundfence.refund.SendRules.OutsideRefund;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A refund of 30, and what is known when it is about to be sent. "Before" and "after" refer to its acceptance. */
 class SendRulesTest {
+    private static final long REFUND = 1;
+    private static final long OTHER = 2;
     private static final Instant ACCEPTED = Instant.parse("2026-03-01T12:00:00Z");
     private static final Instant BEFORE = ACCEPTED.minusSeconds(60);
     private static final Instant AFTER = ACCEPTED.plusSeconds(60);
@@ -31,14 +33,18 @@ class SendRulesTest {
             transfer, exceeded                      | TRANSFER_UNAPPROVED |
             exceeded, hint of 5 before              | OUTSIDE_REPORTED    |
             exceeded, 30 before                     | EXCEEDS_REFUNDABLE  |
-            exceeded, 30 before, overruled          | EXCEEDS_REFUNDABLE  |
-            hint of 5 before                        |                     |
+            exceeded, 30 before, both owed          | EXCEEDS_REFUNDABLE  |
+            hint of 5 before                        | OUTSIDE_REPORTED    |
             hint of 5 after, 30 before              | OUTSIDE_REPORTED    |
             5 before                                |                     |
+            5 before, another ended unpaid          | REFUNDED_OUTSIDE    |
             5 after                                 | REFUNDED_OUTSIDE    |
             30 before, old key                      | REFUNDED_OUTSIDE    |
-            30 before, overruled                    |                     |
-            5 after, overruled                      | REFUNDED_OUTSIDE    |
+            30 before, both owed                    |                     |
+            30 before, 5 after, both owed           | REFUNDED_OUTSIDE    |
+            reversed 30 after                       |                     |
+            our other 30 after                      |                     |
+            our other 30 after, another ended unpaid | REFUNDED_OUTSIDE   |
             old key                                 | KEY_TOO_OLD         |
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, Hold hold) {
@@ -47,15 +53,8 @@ class SendRulesTest {
                 facts.contains("paused") ? "dispute_lost" : null,
                 facts.contains("new server"),
                 facts.contains("old key"));
-        var refund = new SendRules.Refund(
-                30,
-                ACCEPTED,
-                facts.contains("unapproved"),
-                facts.contains("transfer"),
-                facts.contains("overruled") ? ACCEPTED : null);
-        Instant lostAt = facts.contains("lost after") ? AFTER : facts.contains("lost before") ? BEFORE : null;
-        var payment =
-                new SendRules.Payment(facts.contains("disputed"), lostAt, facts.contains("exceeded"), outside(facts));
+        var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
+        var payment = new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), books(facts));
 
         Refused refusal = SendRules.refusal(route, refund, payment);
 
@@ -102,28 +101,52 @@ class SendRulesTest {
 
         Refused refusal = SendRules.refusal(
                 new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
-                new SendRules.Refund(30, ACCEPTED, false, false, null),
-                new SendRules.Payment(facts.contains("disputed"), null, false, List.of()),
+                new SendRules.Refund(REFUND, 30, false),
+                new SendRules.Payment(facts.contains("disputed"), false, null),
                 new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }
 
-    /** The facts such as "30 before" and "hint of 5 after". */
-    private static List<OutsideRefund> outside(List<String> facts) {
-        List<OutsideRefund> refunds = new ArrayList<>();
+    /** "Both owed" is the operators' answer about the first outflow. */
+    private static PaymentBooks books(List<String> facts) {
+        List<Outflow> outflows = new ArrayList<>();
         for (String fact : facts) {
-            String digits = fact.replaceAll("\\D", "");
-            if (!digits.isEmpty()) {
-                long minor = Long.parseLong(digits);
-                refunds.add(new OutsideRefund(
-                        "re_" + minor,
-                        new Money(minor, "EUR"),
-                        minor,
-                        fact.endsWith("after") ? AFTER : BEFORE,
-                        fact.startsWith("hint")));
+            if (fact.matches("transfer|.* (before|after)")) {
+                outflows.add(outflow(outflows.size() + 1, fact));
             }
         }
-        return refunds;
+        boolean unpaid = facts.contains("another ended unpaid");
+        RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
+        return new PaymentBooks(
+                new Money(100, "EUR"),
+                List.of(
+                        new PaymentBooks.Refund(
+                                REFUND, "this", 30, ACCEPTED, RefundState.RUNNING, false, false, false, false, null),
+                        new PaymentBooks.Refund(OTHER, "other", 30, BEFORE, other, true, false, unpaid, false, null)),
+                outflows,
+                facts.contains("both owed")
+                        ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
+                        : List.of());
+    }
+
+    /** From a fact such as "30 before", "hint of 5 after" or "lost after". */
+    private static Outflow outflow(long id, String fact) {
+        String word = fact.replaceAll(" .*", "");
+        Outflow.Kind kind = switch (word) {
+            case "lost" -> Outflow.Kind.DISPUTE;
+            case "transfer" -> Outflow.Kind.TRANSFER;
+            default -> Outflow.Kind.REFUND;
+        };
+        OutflowStatus status = switch (word) {
+            case "hint", "transfer" -> new OutflowStatus(Outflow.State.REPORTED, null, false, null);
+            case "reversed" -> new OutflowStatus(Outflow.State.REVERSED, ReportedRefund.Status.FAILED, false, null);
+            default -> new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        };
+        Long pays = Map.of("transfer", REFUND, "our", OTHER).get(word);
+        String digits = fact.replaceAll("\\D", "");
+        Money amount = new Money(digits.isEmpty() ? 10 : Long.parseLong(digits), "EUR");
+        Instant at = fact.endsWith("before") ? BEFORE : AFTER;
+        return new Outflow(id, kind, "re_" + id, pays, false, amount, status, Outflow.Source.EVENT, at, at);
     }
 }

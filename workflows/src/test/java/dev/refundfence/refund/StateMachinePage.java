@@ -51,11 +51,9 @@ final class StateMachinePage {
             case NONE -> "-";
             case RESERVE -> "reserve the amount";
             case BOOK -> "book the reserved amount";
-            case BOOK_UNRESERVED -> "book without a reservation";
+
             case RELEASE -> "release the reservation";
-            case TRANSFER -> "reservation becomes outside money";
-            case TRANSFER_UNRESERVED -> "booked as outside money";
-            case REOPEN -> "make the amount refundable again";
+            case RECOUNT -> "recount from the outflows";
         };
         String event = row.event() == null ? "-" : "`" + row.event() + "`";
         return "| %s | `%s` | %s | %s | %s |"

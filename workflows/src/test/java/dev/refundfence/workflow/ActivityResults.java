@@ -103,10 +103,6 @@ final class ActivityResults {
         return status(RefundState.MANUAL_REVIEW, NextAction.RECONCILE, 1, "outcome_unknown");
     }
 
-    static RefundStatus contradicted(RefundStatus closed, Duration dueIn) {
-        return closed.delayed(dueIn, closed.reason());
-    }
-
     private static RefundStatus status(RefundState state, NextAction next, long attempt, String reason) {
         String id = state == RefundState.SUCCEEDED || state == RefundState.RETURNED ? "re_1" : null;
         return new RefundStatus(JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), null, reason, id);

@@ -1,7 +1,6 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.DAY;
-import static dev.refundfence.workflow.ActivityResults.contradicted;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
 import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.report;
@@ -84,6 +83,15 @@ class CancelTest {
         assertThat(script.steps()).contains("accept").doesNotContain("cancel");
     }
 
+    @Test
+    void a_cancel_of_a_closed_refund_is_refused_and_makes_no_call() {
+        script.stored(succeeded(1)).on("cancel", new CancelAnswer.Closed(succeeded(1)));
+
+        assertThat(fixture.cancel()).isEqualTo(new Cancellation.Closed("succeeded"));
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
+        assertThat(script.steps()).containsExactly("cancel", "claim");
+    }
+
     static Stream<Arguments> refusals() {
         return Stream.of(
                 Arguments.of(
@@ -91,9 +99,6 @@ class CancelTest {
                 Arguments.of(
                         new CancelAnswer.InProgress(Duration.ofMillis(1500)),
                         new Cancellation.InProgress(Duration.ofMillis(1500))),
-                Arguments.of(
-                        new CancelAnswer.Closed(contradicted(succeeded(1), Duration.ZERO)),
-                        new Cancellation.Closed("succeeded")),
                 Arguments.of(new CancelAnswer.SignatureInvalid(), new Cancellation.SignatureInvalid()));
     }
 

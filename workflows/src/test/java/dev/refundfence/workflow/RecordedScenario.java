@@ -3,16 +3,12 @@ package dev.refundfence.workflow;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.accepted;
 import static dev.refundfence.workflow.ActivityResults.applied;
-import static dev.refundfence.workflow.ActivityResults.claimed;
 import static dev.refundfence.workflow.ActivityResults.conflict;
-import static dev.refundfence.workflow.ActivityResults.contradicted;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
 import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.ActivityResults.report;
-import static dev.refundfence.workflow.ActivityResults.returned;
 import static dev.refundfence.workflow.ActivityResults.running;
-import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 
@@ -36,7 +32,7 @@ enum RecordedScenario {
     TAKEN_OVER("succeeded"),
     SUPERSEDED("succeeded"),
     TOLD("succeeded"),
-    BOUNCED("returned"),
+
     CANCELLED("cancelled"),
     UPDATED_BETWEEN_STEPS("succeeded");
 
@@ -94,10 +90,6 @@ enum RecordedScenario {
                         unclaimed(Result.NEEDS_GATE, running(NextAction.SEND, 1)));
             case SUPERSEDED -> script.on("send", report(Verdict.SUPERSEDED)).on("complete", WriteAnswer.SUPERSEDED);
             case TOLD -> script.on("send", report(Verdict.RESCHEDULE)).on("reschedule", applied(waiting(DAY)));
-            case BOUNCED ->
-                script.on("claim", claimed(contradicted(succeeded(2), DAY)))
-                        .on("reconcile", new CallReport(Verdict.FAIL, "failed: account_closed"))
-                        .on("fail", applied(returned(2)));
             case CANCELLED ->
                 script.on("claim", unclaimed(Result.PAUSED, due().delayed(DAY, "paused: credentials_refused")));
             case UPDATED_BETWEEN_STEPS ->

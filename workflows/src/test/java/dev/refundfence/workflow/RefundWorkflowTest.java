@@ -3,11 +3,8 @@ package dev.refundfence.workflow;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.applied;
 import static dev.refundfence.workflow.ActivityResults.claimed;
-import static dev.refundfence.workflow.ActivityResults.contradicted;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
 import static dev.refundfence.workflow.ActivityResults.due;
-import static dev.refundfence.workflow.ActivityResults.failed;
-import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.returned;
 import static dev.refundfence.workflow.ActivityResults.running;
@@ -22,8 +19,6 @@ import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -143,9 +138,8 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void a_superseded_write_asks_how_things_stand_even_of_a_closed_refund() {
-        script.stored(succeeded(1))
-                .on("claim", claimed(contradicted(succeeded(2), DAY)), unclaimed(Result.CLOSED, returned(3)))
+    void a_superseded_write_asks_how_things_stand() {
+        script.on("claim", claimed(running(NextAction.RECONCILE, 2)), unclaimed(Result.CLOSED, returned(3)))
                 .on("complete", WriteAnswer.SUPERSEDED);
 
         assertThat(fixture.run().state()).isEqualTo("returned");
@@ -174,28 +168,6 @@ class RefundWorkflowTest {
 
         assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).endsWith("manualReview", "claim", "claim", "reconcile", "complete");
-    }
-
-    @Test
-    void a_closed_refund_that_is_contradicted_keeps_its_run_until_that_is_settled() {
-        script.on("complete", applied(contradicted(succeeded(1), DAY)))
-                .on("claim", claimed(running(NextAction.SEND, 1)), claimed(contradicted(succeeded(2), DAY)))
-                .on("reconcile", report(Verdict.FAIL))
-                .on("fail", applied(returned(2)));
-
-        assertThat(fixture.run()).isEqualTo(new RefundResult("returned", "re_1", "account_closed"));
-        assertThat(timers()).hasSize(1);
-    }
-
-    @Test
-    void a_stored_refusal_that_is_contradicted_is_looked_up() {
-        RefundStatus refusal = failed(1, "exceeds_refundable");
-        script.on("accept", refused(RefusalCode.EXCEEDS_REFUNDABLE))
-                .on("claim", claimed(contradicted(refusal, DAY)))
-                .on("complete", applied(refusal));
-
-        assertThat(fixture.run()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
-        assertThat(script.steps()).containsExactly("accept", "claim", "reconcile", "complete");
     }
 
     @Test

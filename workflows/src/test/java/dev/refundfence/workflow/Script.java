@@ -158,7 +158,7 @@ final class Script {
             return unclaimed(Result.NOT_FOUND, null);
         }
         if (row.dueIn() == null) {
-            return unclaimed(row.hasWork() ? Result.IN_REVIEW : Result.CLOSED, row);
+            return unclaimed(row.state().isClosed() ? Result.CLOSED : Result.IN_REVIEW, row);
         }
         long attempt = row.attempt().number() + 1;
         return claimed(running(attempt == 1 ? NextAction.SEND : NextAction.RECONCILE, attempt))

@@ -8,11 +8,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.provider.OrderComparison;
+import dev.refundfence.refund.BankDetailsWait;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.ReportedRefund;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -79,13 +82,48 @@ final class StripeBody {
         }
     }
 
-    /** The object in an event. For a charge, its newest refund, if it lists any. */
+    /** The object in an event. */
     StripeBody ofEvent() {
-        JsonNode object = json.path("data").path("object");
-        JsonNode refund = object.path("object").asText().equals("charge")
-                ? object.path("refunds").path("data").path(0)
-                : object;
-        return new StripeBody(refund, refund.toString());
+        return object("data").object("object");
+    }
+
+    /** For a charge, its newest refund, which has no fields if it lists none. Any other object is returned as it is. */
+    StripeBody refund() {
+        JsonNode newest = at("refunds", "data").path(0);
+        return isCharge() ? new StripeBody(newest, newest.toString()) : this;
+    }
+
+    private boolean isCharge() {
+        return string("object").equals("charge");
+    }
+
+    /** The valid ids of the payment that this refund, dispute or charge belongs to. */
+    List<String> paymentIds() {
+        return Stream.of(idIn("payment_intent"), idIn(isCharge() ? "id" : "charge"))
+                .filter(ID.asMatchPredicate())
+                .toList();
+    }
+
+    /** Of a charge: what was authorised and not captured, in Stripe's unit; zero if it does not say. */
+    long uncaptured() {
+        Long authorised = number("amount");
+        Long captured = number("amount_captured");
+        return authorised == null || captured == null ? 0 : Math.max(0, authorised - captured);
+    }
+
+    /** What this refund or charge says about other money of its payment; null if nothing. */
+    @Nullable
+    PaymentHint hint() {
+        if (refund().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
+            return new PaymentHint(paymentIds(), null);
+        }
+        Long refunded = number("amount_refunded");
+        if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
+            return null;
+        }
+        // The total may include the released rest. If it does not, the hint is too low, and the read corrects it.
+        long total = refunded >= uncaptured() ? refunded - uncaptured() : refunded;
+        return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
 
     /** A text field, at any depth; empty if there is none. */
@@ -124,7 +162,17 @@ final class StripeBody {
                 idIn("charge"),
                 ourKey.isEmpty() ? null : ourKey,
                 madeAt(),
-                string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason"));
+                reason(),
+                idIn("balance_transaction"));
+    }
+
+    private String reason() {
+        String action = string("next_action", "type");
+        if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
+            return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
+        }
+        String code = string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason");
+        return Bounded.code(code.isEmpty() ? string("status") : code);
     }
 
     /** The object's amount; null unless it is above zero and valid in a known currency. */
@@ -139,13 +187,17 @@ final class StripeBody {
     /** When the object or event was created, by Stripe's clock; null if missing. */
     @Nullable
     Instant madeAt() {
-        JsonNode created = json.path("created");
+        return time("created");
+    }
+
+    private @Nullable Instant time(String... path) {
+        JsonNode seconds = at(path);
         // Not every number is a valid time.
-        boolean isTime = created.isIntegralNumber()
-                && created.canConvertToLong()
-                && created.longValue() > 0
-                && created.longValue() <= LAST_SECOND;
-        return isTime ? Instant.ofEpochSecond(created.longValue()) : null;
+        boolean isTime = seconds.isIntegralNumber()
+                && seconds.canConvertToLong()
+                && seconds.longValue() > 0
+                && seconds.longValue() <= LAST_SECOND;
+        return isTime ? Instant.ofEpochSecond(seconds.longValue()) : null;
     }
 
     // The id in a field, which may hold the expanded object instead.
@@ -178,12 +230,9 @@ final class StripeBody {
     /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
     @Nullable
     Dispute dispute(@Nullable Instant reportedAt) {
-        List<String> payments = Stream.of(idIn("payment_intent"), idIn("charge"))
-                .filter(ID.asMatchPredicate())
-                .toList();
-        return payments.isEmpty() || !ID.matcher(string("id")).matches()
+        return isCharge() || paymentIds().isEmpty() || !ID.matcher(string("id")).matches()
                 ? null
-                : new Dispute(string("id"), payments, disputeStatus(), amount(), reportedAt);
+                : new Dispute(string("id"), paymentIds(), disputeStatus(), amount(), reportedAt);
     }
 
     /** Whether this dispute is only an inquiry. That takes no money, and a refund is the usual way to end it. */
@@ -221,11 +270,15 @@ final class StripeBody {
     }
 
     Reply reply(String defaultStatus) {
+        return reply(defaultStatus, hint());
+    }
+
+    Reply reply(String defaultStatus, @Nullable PaymentHint hint) {
         StripeEntry refund = entry();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
-                ? new Reply(status, null, payload())
-                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference());
+                ? new Reply(status, null, payload(), null, null, hint)
+                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint);
     }
 
     private @Nullable String bankReference() {
@@ -259,7 +312,8 @@ final class StripeBody {
      * @param charge the charge; empty if there is none
      * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
      * @param madeAt when it was created, by Stripe's clock; null if missing
-     * @param reason why it is pending or failed; empty if missing
+     * @param reason why it is pending or failed; its status if Stripe gives no reason
+     * @param balanceTransaction the id of its balance transaction; empty if it names none
      */
     record StripeEntry(
             String id,
@@ -270,7 +324,18 @@ final class StripeBody {
             String charge,
             @Nullable String providerKey,
             @Nullable Instant madeAt,
-            String reason) {
+            String reason,
+            String balanceTransaction) {
+
+        /** The words of old API versions are unknown. A look-up gets the refund in our version. */
+        ReportedRefund.Status state() {
+            return switch (status) {
+                case "succeeded" -> ReportedRefund.Status.SUCCEEDED;
+                case "pending", "requires_action" -> ReportedRefund.Status.PENDING;
+                case "failed", "canceled" -> ReportedRefund.Status.FAILED;
+                default -> ReportedRefund.Status.UNKNOWN;
+            };
+        }
 
         /** The amount; null if it is not valid in a known currency. */
         @Nullable

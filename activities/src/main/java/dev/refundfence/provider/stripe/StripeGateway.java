@@ -27,7 +27,6 @@ import java.util.function.UnaryOperator;
 public final class StripeGateway implements ProviderGateway {
 
     static final String REFUNDS = "/v1/refunds";
-    private static final int LARGEST_PAGE = 100;
 
     private final StripeSettings settings;
     private final ProviderContract contract;
@@ -94,20 +93,10 @@ public final class StripeGateway implements ProviderGateway {
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                String list = listOf(REFUNDS, order);
-                yield StripeReplies.fromList(
-                        order,
-                        contract.lookup().maxRequests(),
-                        last -> wire.get(
-                                list + last.map(id -> "&starting_after=" + id).orElse("")));
+                requirePaymentId(order.providerPaymentId());
+                yield StripePayments.lookUp(order, contract.lookup().maxRequests(), wire::get);
             }
         };
-    }
-
-    /** The path of the first page of the payment's refunds or disputes. */
-    static String listOf(String path, CallOrder order) {
-        StripeRequest.requirePaymentIntent(order.providerPaymentId());
-        return path + "?payment_intent=" + order.providerPaymentId() + "&limit=" + LARGEST_PAGE;
     }
 
     @Override
@@ -119,7 +108,7 @@ public final class StripeGateway implements ProviderGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return StripeBody.ID.matcher(providerRefundId).matches()
-                ? StripeReplies.toFind(providerRefundId, wire.get(REFUNDS + "/" + providerRefundId))
+                ? StripePayments.find(providerRefundId, contract.lookup().maxRequests(), wire::get)
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
     }
 

@@ -5,59 +5,134 @@ import dev.refundfence.provider.HttpResult.NeverSent;
 import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one payment intent with its charge. That is one request. The payment's disputes are listed only if the charge has had one, and its
- * refunds only if their total is not the one in our books.
+ * The calls that take several requests about one payment intent.
+ *
+ * <p>Before API version 2025-03-31, a partial capture records the released rest as the payment's first refund, although it moves no
+ * money. {@link #kindOf} tells it from a real refund.
  */
 final class StripePayments {
 
     private static final String CHARGE = "latest_charge";
+    private static final String RELEASED_REST = "partial_capture_reversal";
+    private static final int LARGEST_PAGE = 100;
 
-    private final CallOrder order;
+    private final String paymentId;
     private final Function<String, HttpResult> get;
     private final int maxPages;
-    private final List<ProviderEvent> refunds = new ArrayList<>();
+    private final List<StripeBody> listed = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
 
-    private StripePayments(CallOrder order, Function<String, HttpResult> get, int maxPages) {
-        this.order = order;
+    private enum Kind {
+        REFUND,
+        RELEASED,
+        /** It looks like the released rest, and has no balance transaction that could prove it. */
+        PRESUMABLY_RELEASED,
+        /** It looks like the released rest, but its balance transaction is unreadable or may still come. */
+        UNCLEAR
+    }
+
+    private StripePayments(String paymentId, Function<String, HttpResult> get, int maxPages) {
+        this.paymentId = paymentId;
         this.get = get;
         this.maxPages = maxPages;
     }
 
-    /** {@code get} requests a path. {@code maxPages} limits the list of refunds. */
+    /**
+     * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
+     * the refunds only if their total is not the known one. {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     */
     static PaymentResult read(
             CallOrder order, long knownRefundedMinor, int maxPages, Function<String, HttpResult> get) {
-        StripePayments payment = new StripePayments(order, get, maxPages);
+        StripePayments payment = new StripePayments(order.providerPaymentId(), get, maxPages);
         PaymentRead read;
         try {
-            read = payment.read(knownRefundedMinor);
+            read = payment.read(order, knownRefundedMinor);
         } catch (NoAnswerException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent);
         }
-        return new PaymentResult(read, payment.refunds, payment.disputes);
+        // These reports have no hints, because a hint asks for this very read.
+        List<ProviderEvent> refunds = payment.listed.stream()
+                .map(item -> Objects.requireNonNull(StripeReplies.report(item.string("id"), item, null)))
+                .toList();
+        return new PaymentResult(read, refunds, payment.disputes);
     }
 
-    private PaymentRead read(long knownRefundedMinor) throws NoAnswerException {
-        StripeBody intent = fetch(
-                "/v1/payment_intents/" + order.providerPaymentId() + "?expand%5B%5D=" + CHARGE,
-                "PaymentIntents and Charges");
-        require(intent.string("id").equals(order.providerPaymentId()));
+    /** Looks up any refund by a valid id. A released rest is reported as failed. */
+    static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
+        HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
+        ProviderResult result = StripeReplies.toFind(id, http);
+        if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
+            return result;
+        }
+        StripeBody body = StripeBody.of(reply.body());
+        StripeEntry refund = Objects.requireNonNull(body.entry());
+        Kind kind = new StripePayments(refund.paymentIntent(), get, maxPages).askKindOf(refund, false);
+        if (kind == Kind.REFUND || kind == Kind.UNCLEAR) {
+            return result;
+        }
+        ProviderEvent shown = result.reports().getFirst();
+        return ProviderResult.found(
+                id,
+                new ProviderEvent(
+                        id,
+                        shown.about(),
+                        order -> new Failed(id, RELEASED_REST),
+                        new Reply(RELEASED_REST, refund.amount(), shown.reply().payload(), id, null),
+                        new ReportedRefund(id, body.paymentIds(), refund.amount(), ReportedRefund.Status.FAILED)));
+    }
+
+    /** Looks our refund up in the payment's list. Requests that the list leaves over serve to keep a released rest out of the reports. */
+    static ProviderResult lookUp(CallOrder order, int maxRequests, Function<String, HttpResult> get) {
+        List<HttpResult> replies = new ArrayList<>();
+        Function<String, HttpResult> limited = path -> {
+            if (replies.size() == maxRequests) {
+                return new NeverSent("too_many_requests");
+            }
+            replies.add(get.apply(path));
+            return replies.getLast();
+        };
+        StripePayments payment = new StripePayments(order.providerPaymentId(), limited, maxRequests);
+        ProviderResult result =
+                StripeReplies.fromList(order, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
+        if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
+            return result;
+        }
+        StripeBody page = StripeBody.of(reply.body());
+        List<StripeBody> items = page.items();
+        StripeEntry oldest =
+                items == null || items.isEmpty() ? null : items.getLast().entry();
+        if (oldest == null || !page.isLastPage() || payment.askKindOf(oldest, true) == Kind.REFUND) {
+            return result;
+        }
+        List<ProviderEvent> others = result.reports().stream()
+                .filter(report -> !report.id().equals(oldest.id()))
+                .toList();
+        return new ProviderResult(result.outcome(), result.reply(), others);
+    }
+
+    private PaymentRead read(CallOrder order, long knownRefundedMinor) throws NoAnswerException {
+        StripeBody intent = fetchIntent();
         Money captured =
                 required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
         // Amounts in another currency than ours would close the payment's whole balance, so nothing more is read.
@@ -66,13 +141,12 @@ final class StripePayments {
         }
         StripeBody charge = intent.object(CHARGE);
         long refunded = required(charge.number("amount_refunded"));
-        long released = required(charge.number("amount")) - required(charge.number("amount_captured"));
+        require(charge.number("amount") != null && charge.number("amount_captured") != null);
         if (required(charge.flag("disputed"))) {
             listDisputes();
         }
-        boolean known = refunded == 0
-                || new Money(knownRefundedMinor, captured.currency())
-                        .equals(StripeAmounts.fromWire(refunded, captured.currency()));
+        Money total = StripeAmounts.fromWire(refunded, captured.currency());
+        boolean known = refunded == 0 || (total != null && total.minor() == knownRefundedMinor);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -80,62 +154,129 @@ final class StripePayments {
                         : "it is a Connect destination charge: the seller would keep the money, and the refund would be"
                                 + " paid from our own balance",
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
-                known ? Refunds.EXPLAINED : listRefunds(refunded, released));
+                known ? Refunds.EXPLAINED : explain(order, refunded, charge));
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
     private void listDisputes() throws NoAnswerException {
-        StripeBody page = fetch(StripeGateway.listOf("/v1/disputes", order), "Disputes");
+        StripeBody page = fetch(listOf("/v1/disputes"), "Disputes");
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
         for (StripeBody item : items) {
             // Dated by its creation, so that every event about it counts as newer.
             Dispute dispute = required(item.dispute(item.madeAt()));
-            if (!item.isInquiry() && dispute.status() != Dispute.Status.WON) {
+            if (!item.isInquiry()) {
                 disputes.add(dispute);
             }
         }
     }
 
-    /** Both amounts are in Stripe's unit. {@code released} was authorised and not captured. */
-    private Refunds listRefunds(long refunded, long released) throws NoAnswerException {
-        String path = StripeGateway.listOf(StripeGateway.REFUNDS, order);
-        List<StripeEntry> listed = new ArrayList<>();
-        boolean complete = false;
-        boolean mayBeThisDebt = false;
-        for (int pages = 0; pages < maxPages && !complete; pages++) {
-            StripeBody page = fetch(
-                    listed.isEmpty()
-                            ? path
-                            : path + "&starting_after=" + listed.getLast().id(),
-                    "Refunds");
-            complete = page.isLastPage();
-            List<StripeBody> items = required(page.items());
-            for (int i = 0; i < items.size(); i++) {
-                StripeEntry entry = required(items.get(i).entry());
-                listed.add(entry);
-                // Before API version 2025-03-31, a partial capture records the released rest as the first refund.
-                boolean isOldest = complete && i == items.size() - 1;
-                if (isOldest && entry.wireAmount() == released && entry.providerKey() == null) {
-                    // Nothing tells it from a real refund of that amount.
-                    mayBeThisDebt = order.amount()
-                            .equals(StripeAmounts.fromWire(
-                                    released, order.amount().currency()));
-                } else {
-                    refunds.add(Objects.requireNonNull(StripeReplies.report(entry.id(), items.get(i))));
-                }
-            }
+    /** {@code refunded} is in Stripe's unit. Leaves the refunds in {@link #listed}, without a released rest. */
+    private Refunds explain(CallOrder order, long refunded, StripeBody charge) throws NoAnswerException {
+        boolean complete = listRefunds();
+        List<StripeEntry> entries = listed.stream()
+                .map(item -> Objects.requireNonNull(item.entry()))
+                .toList();
+        Kind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : Kind.REFUND;
+        if (oldest != Kind.REFUND) {
+            listed.removeLast();
         }
-        if (listed.stream().anyMatch(entry -> order.providerKey().value().equals(entry.providerKey()))) {
+        if (entries.stream().anyMatch(entry -> order.providerKey().value().equals(entry.providerKey()))) {
             return Refunds.INCLUDE_THIS_ONE;
         }
+        boolean mayBeThisDebt = (oldest == Kind.PRESUMABLY_RELEASED || oldest == Kind.UNCLEAR)
+                && order.amount().equals(entries.getLast().amount());
         // The list is newer than the total, so it may hold more. Stripe does not say when a failed refund leaves the
         // total.
         return complete
                         && !mayBeThisDebt
-                        && listed.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
+                        && entries.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
                 ? Refunds.EXPLAINED
                 : Refunds.UNEXPLAINED;
+    }
+
+    /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
+    private boolean listRefunds() throws NoAnswerException {
+        Optional<String> last = Optional.empty();
+        for (int pages = 0; pages < maxPages; pages++) {
+            StripeBody page = fetch(refundsAfter(last), "Refunds");
+            for (StripeBody item : required(page.items())) {
+                last = Optional.of(required(item.entry()).id());
+                listed.add(item);
+            }
+            if (page.isLastPage()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** As {@link #kindOf}, but reads the charge first. */
+    private Kind askKindOf(StripeEntry refund, boolean knownAsOldest) {
+        if (isCertainlyRefund(refund) || !StripeRequest.isPaymentIntent(paymentId)) {
+            return Kind.REFUND;
+        }
+        try {
+            return kindOf(refund, fetchIntent().object(CHARGE), knownAsOldest);
+        } catch (NoAnswerException missing) {
+            // Counting a refund too many holds money back. Counting one too few could pay twice.
+            return Kind.REFUND;
+        }
+    }
+
+    private Kind kindOf(StripeEntry refund, StripeBody charge, boolean knownAsOldest) throws NoAnswerException {
+        if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
+            return Kind.REFUND;
+        }
+        if (refund.wireAmount() > required(charge.number("amount_captured"))) {
+            return Kind.RELEASED;
+        }
+        if (!knownAsOldest && !isOldest(refund)) {
+            return Kind.REFUND;
+        }
+        if (refund.balanceTransaction().isEmpty()) {
+            return refund.state() == ReportedRefund.Status.PENDING ? Kind.UNCLEAR : Kind.PRESUMABLY_RELEASED;
+        }
+        String category = reportingCategory(refund.balanceTransaction());
+        if (category.isEmpty()) {
+            return Kind.UNCLEAR;
+        }
+        return category.equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
+    }
+
+    private static boolean isCertainlyRefund(StripeEntry refund) {
+        return refund.providerKey() != null || refund.state() == ReportedRefund.Status.FAILED;
+    }
+
+    private boolean isOldest(StripeEntry refund) throws NoAnswerException {
+        return listRefunds()
+                && !listed.isEmpty()
+                && listed.getLast().string("id").equals(refund.id());
+    }
+
+    /** Empty without a usable reply. The permission for this request is optional, so a refusal must not stop sends. */
+    private String reportingCategory(String transaction) {
+        return StripeBody.ID.matcher(transaction).matches()
+                        && get.apply("/v1/balance_transactions/" + transaction) instanceof Replied reply
+                        && reply.status() == 200
+                ? StripeBody.of(reply.body()).string("reporting_category")
+                : "";
+    }
+
+    private StripeBody fetchIntent() throws NoAnswerException {
+        StripeBody intent =
+                fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
+        require(intent.string("id").equals(paymentId));
+        return intent;
+    }
+
+    private String refundsAfter(Optional<String> last) {
+        return listOf(StripeGateway.REFUNDS)
+                + last.map(id -> "&starting_after=" + id).orElse("");
+    }
+
+    private String listOf(String path) {
+        return path + "?payment_intent=" + paymentId + "&limit=" + LARGEST_PAGE;
     }
 
     /** {@code resources}: what a restricted key must be allowed to read for this request. */

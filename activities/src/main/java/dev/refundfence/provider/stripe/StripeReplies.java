@@ -12,6 +12,7 @@ import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,25 +83,21 @@ final class StripeReplies {
 
     /** The refund in {@code object} as an event with that id; null if it is no readable refund. */
     static @Nullable ProviderEvent report(String id, StripeBody object) {
+        return report(id, object, object.hint());
+    }
+
+    /** The same, with this hint in place of the refund's own. */
+    static @Nullable ProviderEvent report(String id, StripeBody object, @Nullable PaymentHint hint) {
         StripeEntry refund = object.entry();
         if (refund == null) {
             return null;
         }
-        List<String> payments = Stream.of(refund.paymentIntent(), refund.charge())
-                .filter(StripeBody.ID.asMatchPredicate())
-                .toList();
-        ReportedRefund.Status status = switch (refund.status()) {
-            case "succeeded" -> ReportedRefund.Status.SUCCEEDED;
-            case "pending", "requires_action" -> ReportedRefund.Status.PENDING;
-            case "failed", "canceled" -> ReportedRefund.Status.FAILED;
-            default -> ReportedRefund.Status.UNKNOWN;
-        };
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(refund.providerKey(), refund.id()),
                 order -> toEvent(order, refund),
-                object.reply("no_status"),
-                new ReportedRefund(refund.id(), payments, refund.amount(), status));
+                object.reply("no_status", hint),
+                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state()));
     }
 
     /** Interprets the reply to a request for any refund by its id. */
@@ -162,7 +158,11 @@ final class StripeReplies {
             case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
             case Replied reply -> {
                 StripeBody body = StripeBody.of(reply.body());
-                yield new ProviderResult(outcome(reply, body), body.reply("http_" + reply.status()));
+                ProviderOutcome outcome = outcome(reply, body);
+                PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
+                        ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                        : body.hint();
+                yield new ProviderResult(outcome, body.reply("http_" + reply.status(), hint));
             }
         };
     }
@@ -207,17 +207,12 @@ final class StripeReplies {
                     difference + " (" + refund.id() + (refund.amount() == null ? "" : ", " + refund.amount()) + ", "
                             + Bounded.code(refund.status()) + ")");
         }
-        return switch (refund.status()) {
-            case "succeeded" -> new Succeeded(refund.id());
-            // With requires_action, Stripe is waiting for the customer's bank details. No money has moved yet.
-            case "pending", "requires_action" -> new Pending(refund.id(), reason(refund));
-            case "failed", "canceled" -> new Failed(refund.id(), reason(refund));
-            default -> new Unknown("unknown_status_" + Bounded.code(refund.status()));
+        return switch (refund.state()) {
+            case SUCCEEDED -> new Succeeded(refund.id());
+            case PENDING -> new Pending(refund.id(), refund.reason());
+            case FAILED -> new Failed(refund.id(), refund.reason());
+            case UNKNOWN -> new Unknown("unknown_status_" + Bounded.code(refund.status()));
         };
-    }
-
-    private static String reason(StripeEntry refund) {
-        return Bounded.code(refund.reason().isEmpty() ? refund.status() : refund.reason());
     }
 
     private static Unknown unexplained(Replied reply, String code) {
@@ -253,7 +248,18 @@ final class StripeReplies {
                 Map.entry("uncaptured", "charge_not_captured"),
                 Map.entry("successful charge", "payment_not_completed"));
 
+        private static final Set<String> MONEY_LEFT_CODES =
+                Set.of("charge_already_refunded", "charge_disputed", "refund_disputed_payment", "amount_too_large");
+        private static final Pattern MONEY_LEFT_WORDS = Pattern.compile(
+                "already (been )?(fully )?refunded|charged back|disputed|greater than.*(unrefunded|remaining|refundable)");
+
         private StripeRefusals() {}
+
+        /** Whether a refusal says that the payment was refunded or disputed before, in whole or in part. */
+        static boolean saysMoneyLeft(StripeBody body) {
+            return MONEY_LEFT_CODES.contains(ownCode(body))
+                    || MONEY_LEFT_WORDS.matcher(message(body)).find();
+        }
 
         /** Stripe's error code; empty if there is none. */
         static String ownCode(StripeBody body) {

@@ -70,9 +70,13 @@ record StripeRequest(String version, String form) {
      * with two owners and two balances.
      */
     static void requirePaymentIntent(String id) {
-        if (!PAYMENT_INTENT.matcher(id).matches()) {
+        if (!isPaymentIntent(id)) {
             throw new IllegalArgumentException(
                     "provider_payment_id of a Stripe payment must be its payment intent (pi_…), not " + id);
         }
+    }
+
+    static boolean isPaymentIntent(String id) {
+        return PAYMENT_INTENT.matcher(id).matches();
     }
 }

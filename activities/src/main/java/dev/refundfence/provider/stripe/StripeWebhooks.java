@@ -7,6 +7,7 @@ import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderEvent.About;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
@@ -109,16 +110,16 @@ public final class StripeWebhooks implements WebhookReader {
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.ofEvent();
             if (type.startsWith("charge.dispute.")) {
-                Dispute dispute = object.dispute(event.madeAt());
-                if (dispute == null) {
-                    return unreadable(id, event, "unreadable_dispute");
-                }
-                return object.isInquiry() ? new WebhookMessage.Ignored() : new WebhookMessage.Disputed(dispute);
+                return object.isInquiry() ? new WebhookMessage.Ignored() : ofDispute(id, event);
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
-            ProviderEvent refund = StripeReplies.report(id, object);
+            PaymentHint hint = object.hint();
+            ProviderEvent refund = StripeReplies.report(id, object.refund(), hint);
             if (refund != null && (aboutRefund || type.equals("charge.refunded"))) {
                 return new Authentic(refund);
+            }
+            if (hint != null && !hint.providerPaymentIds().isEmpty()) {
+                return new WebhookMessage.Hinted(hint);
             }
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();
@@ -127,6 +128,17 @@ public final class StripeWebhooks implements WebhookReader {
             return isId(relatedId)
                     ? new Authentic(ProviderEvent.changed(id, relatedId))
                     : unreadable(id, event, "unreadable_event");
+        }
+
+        private static WebhookMessage ofDispute(String id, StripeBody event) {
+            StripeBody object = event.ofEvent();
+            Dispute dispute = object.dispute(event.madeAt());
+            if (dispute != null) {
+                return new WebhookMessage.Disputed(dispute);
+            }
+            return object.paymentIds().isEmpty()
+                    ? unreadable(id, event, "unreadable_dispute")
+                    : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
         // A Connect endpoint gets the sellers' events, and those of both modes. Our key finds none of their objects.

@@ -53,12 +53,6 @@ public sealed interface MetricEvent {
      */
     record Moved(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
 
-    /** A booking took a payment's refunds above its captured amount. */
-    record Exceeded() implements MetricEvent {}
-
-    /** No look-up confirmed or refuted an outside refund in time. */
-    record OutsideUnconfirmed() implements MetricEvent {}
-
     /** The sweep started a run for a refund that had none. */
     record Swept() implements MetricEvent {}
 }

@@ -3,12 +3,15 @@ package dev.refundfence.store.database;
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
 import dev.refundfence.refund.Bounded;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.util.Locale;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
 
-/** Records what operators do, where no other table keeps it. Thread-safe. */
+/** Writes the audit log: one row for each thing that an operator does. Thread-safe. */
 public final class OperatorActions {
 
     private final Transactions transactions;
@@ -21,6 +24,21 @@ public final class OperatorActions {
     public enum Kind {
         /** Asked for a refund. */
         ASK,
+        APPROVE_REFUND,
+        REJECT_REFUND,
+        /** Took a returned refund off the work list. */
+        HANDLE_RETURN,
+        /** Decided a review alone. */
+        RESOLVE,
+        PROPOSE_RESOLUTION,
+        APPROVE_RESOLUTION,
+        REJECT_RESOLUTION,
+        DISMISS_ORPHAN,
+        PAUSE,
+        RESUME,
+        SET_RATE_LIMIT,
+        IMPORT_SETTLEMENT,
+        EXPLAIN_DIFFERENCE,
         /** Had a dead event sent again. */
         REDRIVE,
         /** Had a refund's workflow run replaced. */
@@ -38,13 +56,42 @@ public final class OperatorActions {
         }
     }
 
-    /** One action. {@code refund} is null unless it concerns one refund; long texts are truncated. */
+    /**
+     * The refund or the payment that an action concerns. Either {@code operationKey} or {@code paymentId} is null.
+     *
+     * @param amount what the action books, or else what was ordered; null if unknown
+     */
+    public record About(
+            String scope,
+            @Nullable String operationKey,
+            @Nullable String paymentId,
+            @Nullable Money amount) {
+
+        public static About refund(RefundKey key, @Nullable Money amount) {
+            return new About(key.scope().value(), key.operationKey().value(), null, amount);
+        }
+
+        public static About refund(RefundJobsRecord row) {
+            return new About(
+                    row.getScope(), row.getOperationKey(), null, new Money(row.getAmountMinor(), row.getCurrency()));
+        }
+    }
+
+    /** One action. {@code about} is null unless it concerns one refund or payment; long texts are truncated. */
     public record Action(
             String operator,
             Kind kind,
-            @Nullable RefundKey refund,
+            @Nullable About about,
             @Nullable String detail,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable String evidence) {
+
+        /** For an action without evidence. */
+        public Action(
+                String operator, Kind kind, @Nullable About about, @Nullable String detail, @Nullable String reason) {
+            this(operator, kind, about, detail, reason, null);
+        }
+    }
 
     /** For an action outside the database. Call it first, so that nothing is done without its record. */
     public void record(Action action) {
@@ -53,27 +100,24 @@ public final class OperatorActions {
 
     /** Records it in the action's own transaction. Returns 1. */
     public static int record(DSLContext sql, Action action) {
-        RefundKey refund = action.refund();
+        About about = action.about();
+        Money amount = about == null ? null : about.amount();
         return sql.insertInto(OPERATOR_ACTIONS)
                 .set(OPERATOR_ACTIONS.OPERATOR, action.operator())
                 .set(OPERATOR_ACTIONS.ACTION, action.kind().word())
-                .set(
-                        OPERATOR_ACTIONS.SCOPE,
-                        refund == null ? null : refund.scope().value())
-                .set(
-                        OPERATOR_ACTIONS.OPERATION_KEY,
-                        refund == null ? null : refund.operationKey().value())
-                .set(
-                        OPERATOR_ACTIONS.DETAIL,
-                        Bounded.orNull(
-                                action.detail(),
-                                OPERATOR_ACTIONS.DETAIL.getDataType().length()))
-                .set(
-                        OPERATOR_ACTIONS.REASON,
-                        Bounded.orNull(
-                                action.reason(),
-                                OPERATOR_ACTIONS.REASON.getDataType().length()))
+                .set(OPERATOR_ACTIONS.SCOPE, about == null ? null : about.scope())
+                .set(OPERATOR_ACTIONS.OPERATION_KEY, about == null ? null : about.operationKey())
+                .set(OPERATOR_ACTIONS.PAYMENT_ID, about == null ? null : about.paymentId())
+                .set(OPERATOR_ACTIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
+                .set(OPERATOR_ACTIONS.CURRENCY, amount == null ? null : amount.currency())
+                .set(OPERATOR_ACTIONS.DETAIL, fitted(action.detail(), OPERATOR_ACTIONS.DETAIL))
+                .set(OPERATOR_ACTIONS.REASON, fitted(action.reason(), OPERATOR_ACTIONS.REASON))
+                .set(OPERATOR_ACTIONS.EVIDENCE, fitted(action.evidence(), OPERATOR_ACTIONS.EVIDENCE))
                 .set(OPERATOR_ACTIONS.AT, DatabaseClock.NOW)
                 .execute();
+    }
+
+    private static @Nullable String fitted(@Nullable String text, Field<String> column) {
+        return Bounded.orNull(text, column.getDataType().length());
     }
 }

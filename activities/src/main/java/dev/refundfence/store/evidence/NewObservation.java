@@ -12,7 +12,7 @@ public record NewObservation(Source source, About about, ProviderOutcome outcome
      *
      * @param provider the provider's name
      * @param account the merchant account
-     * @param kind {@code send}, {@code lookup}, {@code event}, {@code resolution} or {@code settlement}
+     * @param kind {@code send}, {@code lookup}, {@code event} or {@code settlement}
      * @param dedupKey the same for every repeat of this observation; unique per provider
      * @param verified authentic and, by the contract, enough as proof
      */

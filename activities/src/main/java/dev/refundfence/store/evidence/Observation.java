@@ -8,11 +8,30 @@ import org.jspecify.annotations.Nullable;
  * One stored row of evidence about a refund.
  *
  * @param id grows in the order of storing, which need not be the order of events
- * @param kind {@code send}, {@code lookup}, {@code event}, {@code resolution} or {@code settlement}
+ * @param kind {@code send}, {@code lookup}, {@code event} or {@code settlement}
  * @param attempt the attempt whose call got it; null if it is not a reply
  * @param outcome what it says
+ * @param providerRefundId the provider's refund that it is about; null if it names none
  * @param verified whether it is authentic and enough, by the contract, as proof
  * @param receivedAt when it was stored, by the database's clock
  */
 public record Observation(
-        long id, String kind, @Nullable Long attempt, ProviderOutcome outcome, boolean verified, Instant receivedAt) {}
+        long id,
+        String kind,
+        @Nullable Long attempt,
+        ProviderOutcome outcome,
+        @Nullable String providerRefundId,
+        boolean verified,
+        Instant receivedAt) {
+
+    /** About the refund that its outcome names. */
+    public Observation(
+            long id,
+            String kind,
+            @Nullable Long attempt,
+            ProviderOutcome outcome,
+            boolean verified,
+            Instant receivedAt) {
+        this(id, kind, attempt, outcome, outcome.namedRefundId(), verified, receivedAt);
+    }
+}

@@ -2,14 +2,11 @@ package dev.refundfence.store.evidence;
 
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
@@ -63,31 +60,6 @@ public final class ObservationLog {
                 reply.payload(),
                 temporary == null ? null : temporary.word(),
                 declined != null && declined.replayed());
-    }
-
-    /**
-     * The proofs of failure at this account, joined with their failed refunds. A refund that is first heard of as failed has
-     * the provider's id only here, not in its row.
-     */
-    public static Table<?> failures(String provider, String account) {
-        return PROVIDER_OBSERVATIONS
-                .forceIndex("ix_provider_observations_refund_id")
-                .straightJoin(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID))
-                .and(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER.eq(provider))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account))
-                .and(PROVIDER_OBSERVATIONS.OUTCOME.eq(new ProviderOutcome.Failed("", "").word()))
-                .and(PROVIDER_OBSERVATIONS.VERIFIED.isTrue());
-    }
-
-    /** The job id of our refund that has {@link #failures failed} under this id of the provider; null if none has. */
-    public static @Nullable Long failedAs(DSLContext sql, String provider, String account, String providerRefundId) {
-        return sql.select(REFUND_JOBS.ID)
-                .from(failures(provider, account))
-                .where(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
-                .limit(1)
-                .fetchOne(REFUND_JOBS.ID);
     }
 
     /**

@@ -1,15 +1,23 @@
 package dev.refundfence.store.inbox;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
@@ -24,14 +32,18 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.ReportedRefunds;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +72,25 @@ public final class EvidenceInbox {
      * @param provider the provider's configured name
      * @param account the merchant account
      * @param isProof whether the contract accepts its webhooks as proof; otherwise they are hints, to be looked up
+     * @param failureIsFinal as {@link ProviderContract#isFailureFinal}
      */
-    public record EvidenceSource(String provider, String account, boolean isProof) {}
+    public record EvidenceSource(String provider, String account, boolean isProof, boolean failureIsFinal) {
+
+        /** For a provider whose failures are final. */
+        public EvidenceSource(String provider, String account, boolean isProof) {
+            this(provider, account, isProof, true);
+        }
+
+        /** For the webhooks of a provider with this contract. */
+        public EvidenceSource(String provider, String account, ProviderContract contract) {
+            this(provider, account, contract.terms().webhookIsProof(), contract.isFailureFinal());
+        }
+
+        private Origin origin(Outflow.Source source) {
+            return new Origin(
+                    provider, account, source, isProof ? Origin.Grade.PROOF : Origin.Grade.HINT, failureIsFinal);
+        }
+    }
 
     /** The result of storing a webhook or settlement line. */
     public sealed interface InboxAnswer {
@@ -71,7 +100,7 @@ public final class EvidenceInbox {
          *
          * @param observationId the row
          * @param refund the refund
-         * @param wake whether the refund is due earlier now, so that its workflow must be woken
+         * @param wake whether the refund is due earlier now or has another state, so that its workflow must be woken
          */
         record Matched(long observationId, RefundRequest refund, boolean wake) implements InboxAnswer {}
 
@@ -87,13 +116,12 @@ public final class EvidenceInbox {
 
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
     public InboxAnswer store(EvidenceSource source, ProviderEvent event) {
-        return store(source, "event", dedupKey(source, event.id()), event);
+        return store(source.origin(Outflow.Source.EVENT), dedupKey(source, event.id()), event);
     }
 
     /** Stores a line of a settlement file, as a hint. What an earlier file has said is not stored again. */
     public InboxAnswer store(EvidenceSource source, SettlementLine line) {
-        EvidenceSource hinting = new EvidenceSource(source.provider(), source.account(), false);
-        return store(hinting, "settlement", dedupKey(source, line), line.event());
+        return store(source.origin(Outflow.Source.SETTLEMENT).asHint(), dedupKey(source, line), line.event());
     }
 
     /** Stores lines that match none of our refunds, many with each statement; those of our payments count as made outside. Idempotent. */
@@ -130,11 +158,19 @@ public final class EvidenceInbox {
         for (int i = 0; i < stored; i++) {
             Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
         }
-        ReportedRefunds.addAll(
-                sql,
-                source.provider(),
-                source.account(),
-                lines.stream().map(SettlementLine::reported).toList());
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        // A file moves no outflow from one payment to another, and reverses none. So one recount of each payment is
+        // enough.
+        Map<List<String>, LockedOutflow> changed = new LinkedHashMap<>();
+        for (ReportedRefund line : Outflows.addUnmatched(
+                sql, origin, lines.stream().map(SettlementLine::reported).toList())) {
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, line.providerRefundId());
+            outflow.learn(line, origin, null);
+            if (outflow.save()) {
+                changed.put(outflow.payment(), outflow);
+            }
+        }
+        changed.values().forEach(LockedOutflow::recount);
         return stored;
     }
 
@@ -150,35 +186,75 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips our own refunds. Idempotent,
-     * also after a {@link CommitUnknownException}.
+     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already, and
+     * those of our open refunds, whose claims find them. Idempotent, also after a {@link CommitUnknownException}.
      */
     public void storeListed(String provider, String account, List<ProviderEvent> listed) {
-        EvidenceSource source = new EvidenceSource(provider, account, false);
-        Set<String> ourKeys = ourKeys(source, listed);
-        for (ProviderEvent event : listed) {
-            if (!ourKeys.contains(event.about().providerKey())
-                    && transactions.read(sql -> find(sql, source, event.about()) == null)) {
-                String status = event.reply().statusWord();
-                store(source, "lookup", "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
-            }
+        if (listed.isEmpty()) {
+            return;
+        }
+        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+        for (ProviderEvent event : transactions.read(sql -> news(sql, origin, listed))) {
+            String status = event.reply().statusWord();
+            store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
         }
     }
 
-    // One statement, because each of a payment's concurrent refunds lists all the others.
-    private Set<String> ourKeys(EvidenceSource source, List<ProviderEvent> listed) {
-        List<String> keys = listed.stream()
-                .map(event -> event.about().providerKey())
-                .filter(Objects::nonNull)
+    // Two statements for all, because each of a payment's concurrent refunds lists all the others.
+    private static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
+        Set<String> openKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
+                .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
+                .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
+                .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
+                        .flatMap(event -> Stream.ofNullable(event.about().providerKey()))
+                        .toList()))
+                .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
+                .fetchSet(REFUND_JOBS.PROVIDER_KEY);
+        Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
+                .from(OUTFLOWS)
+                .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
+                .and(OUTFLOWS.REFERENCE.in(listed.stream()
+                        .flatMap(event -> Stream.ofNullable(event.about().providerRefundId()))
+                        .toList()))
+                .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
+        return listed.stream()
+                .filter(event -> !openKeys.contains(event.about().providerKey()))
+                .filter(event -> event.refund() == null
+                        || !event.refund()
+                                .status()
+                                .word()
+                                .equals(proven.get(event.refund().providerRefundId())))
                 .toList();
-        return keys.isEmpty()
-                ? new HashSet<>()
-                : transactions.read(sql -> sql.select(REFUND_JOBS.PROVIDER_KEY)
-                        .from(REFUND_JOBS)
-                        .where(REFUND_JOBS.PROVIDER.eq(source.provider()))
-                        .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(source.account()))
-                        .and(REFUND_JOBS.PROVIDER_KEY.in(keys))
-                        .fetchSet(REFUND_JOBS.PROVIDER_KEY));
+    }
+
+    /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */
+    public void store(EvidenceSource source, PaymentHint hint) {
+        transactions.write(sql -> count(sql, source.origin(Outflow.Source.EVENT), hint));
+    }
+
+    // The read before a first send finds what was said about a payment before it was registered.
+    private static int count(DSLContext sql, Origin origin, PaymentHint hint) {
+        List<PaymentsRecord> payments = sql.fetch(
+                PAYMENTS,
+                PAYMENTS.PROVIDER.eq(origin.provider()),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(hint.providerPaymentIds()));
+        payments.forEach(payment -> Outflows.hint(sql, origin, payment, hint));
+        return payments.size();
+    }
+
+    /**
+     * Counts a chargeback that a settlement file shows, until the provider or two operators have confirmed or refuted it. Its status
+     * is {@code FAILED} if the file shows that the money came back. Idempotent.
+     */
+    public void storeChargeback(EvidenceSource source, ReportedRefund chargeback) {
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        transactions.write(sql -> {
+            LockedOutflow outflow =
+                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+            outflow.learn(chargeback, origin, null);
+            return EvidenceRule.save(sql, null, outflow, "failed");
+        });
     }
 
     /**
@@ -201,38 +277,54 @@ public final class EvidenceInbox {
         return new DisputeAnswer(applied, wake);
     }
 
-    private InboxAnswer store(EvidenceSource source, String kind, String dedupKey, ProviderEvent event) {
+    private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
-            return transactions.write(sql -> insert(sql, source, kind, dedupKey, event));
+            return transactions.write(sql -> insert(sql, origin, dedupKey, event));
         } catch (DuplicateKeyException seen) {
             return new InboxAnswer.SeenBefore();
         }
     }
 
-    private static InboxAnswer insert(
-            DSLContext sql, EvidenceSource source, String kind, String dedupKey, ProviderEvent event) {
-        Long jobId = find(sql, source, event.about());
-        boolean verified = source.isProof() && jobId != null;
-        var origin = new NewObservation.Source(source.provider(), source.account(), kind, dedupKey, verified);
-        ReportedRefunds others = new ReportedRefunds(sql, source.provider(), source.account());
-        ReportedRefund reported = event.refund();
-        if (jobId == null) {
-            long id = appendUnmatched(sql, origin, event);
-            return reported != null && others.add(reported, kind, id)
-                    ? new InboxAnswer.Outside(id)
-                    : new InboxAnswer.Unmatched(id);
+    private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+        Long jobId = find(sql, origin, event.about());
+        LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+        ReportedRefund told = event.refund();
+        InboxAnswer answer;
+        if (refund == null) {
+            long id = appendUnmatched(sql, source(origin, dedupKey, false), event);
+            boolean ours = told != null
+                    && EvidenceRule.count(sql, null, told, origin, told.outcome())
+                                    .row()
+                                    .getScope()
+                            != null;
+            answer = ours ? new InboxAnswer.Outside(id) : new InboxAnswer.Unmatched(id);
+        } else {
+            RefundState before = refund.state();
+            ProviderOutcome outcome = event.meaning().apply(refund.order());
+            InboxAnswer.Matched matched =
+                    apply(refund, source(origin, dedupKey, origin.grade() != Origin.Grade.HINT), event);
+            if (told == null) {
+                EvidenceRule.count(refund, outcome, event.reply(), origin);
+            } else {
+                EvidenceRule.count(sql, refund, told, origin, outcome);
+            }
+            answer = new InboxAnswer.Matched(
+                    matched.observationId(), matched.refund(), matched.wake() || refund.state() != before);
         }
-        InboxAnswer matched = apply(LockedRefund.lock(sql, jobId), origin, event);
-        if (reported != null) {
-            others.matched(reported.providerRefundId());
+        if (event.reply().hint() != null) {
+            count(sql, origin, event.reply().hint());
         }
-        return matched;
+        return answer;
+    }
+
+    static NewObservation.Source source(Origin origin, String dedupKey, boolean verified) {
+        return new NewObservation.Source(
+                origin.provider(), origin.account(), origin.source().word(), dedupKey, verified);
     }
 
     /** The event keeps what it reports, for the refund that it may be matched to later. */
     static long appendUnmatched(DSLContext sql, NewObservation.Source origin, ProviderEvent event) {
         ReportedRefund reported = event.refund();
-        // "Changed" causes a look-up, even after a success.
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
         return append(sql, origin, event, null, event.about().providerKey(), outcome);
     }
@@ -258,20 +350,23 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, new NewObservation(origin, about, outcome, event.reply()));
     }
 
-    /** Needs no lock: our key never changes, nor does the provider's id once it is set. */
-    static @Nullable Long find(DSLContext sql, EvidenceSource source, ProviderEvent.About about) {
+    /** The refund that has this key, or else the one that this provider's refund pays. Reads without a lock. */
+    static @Nullable Long find(DSLContext sql, Origin origin, ProviderEvent.About about) {
         Long byKey = about.providerKey() == null
                 ? null
-                : find(sql, source, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
+                : find(sql, origin, REFUND_JOBS.PROVIDER_KEY.eq(about.providerKey()));
         String id = about.providerRefundId();
         if (byKey != null || id == null) {
             return byKey;
         }
-        Long byId = find(sql, source, REFUND_JOBS.PROVIDER_REFUND_ID.eq(id));
-        return byId != null ? byId : ObservationLog.failedAs(sql, source.provider(), source.account(), id);
+        OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), id);
+        if (outflow == null) {
+            return find(sql, origin, REFUND_JOBS.PROVIDER_REFUND_ID.eq(id));
+        }
+        return Outflows.isLinkTrusted(outflow) ? outflow.getJobId() : null;
     }
 
-    private static @Nullable Long find(DSLContext sql, EvidenceSource source, Condition named) {
+    private static @Nullable Long find(DSLContext sql, Origin source, Condition named) {
         return sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.PROVIDER.eq(source.provider()))

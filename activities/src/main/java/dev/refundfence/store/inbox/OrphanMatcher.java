@@ -4,11 +4,18 @@ import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jooq.Condition;
@@ -105,10 +112,36 @@ public final class OrphanMatcher {
     /** Returns false if another instance stored the match first. */
     private boolean store(Match match) {
         try {
-            return transactions.write(sql ->
-                    store(LockedRefund.lock(sql, match.jobId()), List.of(match.observationId()), match.byWhat()));
+            return transactions.write(sql -> {
+                LockedRefund refund = LockedRefund.lock(sql, match.jobId());
+                store(refund, List.of(match.observationId()), match.byWhat());
+                if (refund.state().isClosed()) {
+                    lookUpOutflow(refund, refund.history().observation(match.observationId()));
+                }
+                return true;
+            });
         } catch (DuplicateKeyException alreadyMatched) {
             return false;
+        }
+    }
+
+    /** A closed refund is never claimed, so only a look-up of the outflow can show that the outflow pays it. */
+    private static void lookUpOutflow(LockedRefund refund, Observation orphan) {
+        String id = orphan.providerRefundId();
+        if (id == null) {
+            return;
+        }
+        RefundJobsRecord job = refund.row;
+        OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
+        if (outflow == null || !job.getId().equals(outflow.getJobId())) {
+            var origin = new Origin(
+                    job.getProvider(),
+                    job.getProviderAccount(),
+                    Outflow.Source.of(orphan.kind()),
+                    Origin.Grade.HINT,
+                    true);
+            var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
+            EvidenceRule.count(refund.sql, refund, changed, origin, changed.outcome());
         }
     }
 
@@ -128,7 +161,7 @@ public final class OrphanMatcher {
     }
 
     // All matches are inserted first, because the refund's history is read only once.
-    private static boolean store(LockedRefund refund, List<Long> observationIds, String byWhat) {
+    private static void store(LockedRefund refund, List<Long> observationIds, String byWhat) {
         for (long id : observationIds) {
             refund.sql
                     .insertInto(OBSERVATION_MATCHES)
@@ -140,6 +173,5 @@ public final class OrphanMatcher {
         }
         observationIds.forEach(
                 id -> EvidenceRule.arrived(refund, refund.history().observation(id)));
-        return true;
     }
 }

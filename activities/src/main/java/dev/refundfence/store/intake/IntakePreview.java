@@ -63,7 +63,7 @@ public final class IntakePreview {
                 sql.fetch(REFUND_JOBS, REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.OPERATION_KEY.in(byKey.keySet()))) {
             stored.put(
                     Jobs.key(row),
-                    RefundIntake.replay(sql, row, Objects.requireNonNull(byKey.get(row.getOperationKey())), () -> now));
+                    RefundIntake.replay(row, Objects.requireNonNull(byKey.get(row.getOperationKey())), () -> now));
         }
         List<String> paymentIds =
                 requests.stream().map(RefundRequest::paymentId).toList();

@@ -1,7 +1,6 @@
 package dev.refundfence.store.intake;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,7 +14,6 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -156,7 +154,7 @@ public final class RefundIntake {
             RefundJobsRecord stored = Jobs.find(sql, key);
             return stored == null
                     ? new Refused(RefusalCode.NOT_FOUND, "operation_key: there is no refund " + key)
-                    : replay(sql, stored, () -> DatabaseClock.read(sql));
+                    : replay(stored, () -> DatabaseClock.read(sql));
         });
     }
 
@@ -212,13 +210,12 @@ public final class RefundIntake {
                 Objects.requireNonNull(found).now(),
                 found.firstAction());
         if (operator != null) {
-            // The audit log cannot search refund_jobs for these without an index that every refund would pay for.
             OperatorActions.record(
                     sql,
                     new OperatorActions.Action(
                             operator,
                             OperatorActions.Kind.ASK,
-                            request.key(),
+                            OperatorActions.About.refund(row),
                             refusal == null ? null : "refused: " + refusal.word(),
                             row.getReason()));
         }
@@ -271,23 +268,17 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        return stored == null ? null : replay(sql, stored, request, () -> DatabaseClock.read(sql));
+        return stored == null ? null : replay(stored, request, () -> DatabaseClock.read(sql));
     }
 
-    static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request, Supplier<Instant> now) {
+    static AcceptAnswer replay(RefundJobsRecord stored, RefundRequest request, Supplier<Instant> now) {
         return stored.getRequestHash().equals(request.hash())
-                ? replay(sql, stored, now)
+                ? replay(stored, now)
                 : new Conflict(stored.getRequestHash(), request.hash());
     }
 
-    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, Supplier<Instant> now) {
-        // The attempt number cannot show this: a refused refund gets an attempt when evidence against it is looked up.
-        boolean refused = stored.getState().equals(RefundState.FAILED.word())
-                && sql.fetchExists(
-                        REFUND_TRANSITIONS,
-                        REFUND_TRANSITIONS.JOB_ID.eq(stored.getId()),
-                        REFUND_TRANSITIONS.CAUSE.eq(Cause.REFUSED.word()));
-        return refused
+    private static AcceptAnswer replay(RefundJobsRecord stored, Supplier<Instant> now) {
+        return stored.getRefused()
                 ? balanceRefusal(RefusalCode.of(stored.getFailureCode()))
                 : new AlreadyAccepted(Jobs.status(stored, now.get()));
     }

@@ -18,6 +18,7 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -91,7 +92,7 @@ public final class Claims {
         if (status.dueIn().isPositive()) {
             return new ClaimAnswer(refund.holder() == null ? Result.NOT_DUE : Result.BUSY, status, null);
         }
-        if (!refund.row.getProviderAccount().equals(accounts.apply(status.provider()))) {
+        if (isForAnotherAccount(refund)) {
             return paused(refund, StopReason.WRONG_ACCOUNT.word(), Jobs.dueAt(refund.row));
         }
         if (history.pause() != null && action(refund) == NextAction.SEND) {
@@ -104,6 +105,16 @@ public final class Claims {
                 : new ClaimAnswer(Result.NEEDS_GATE, status, null);
     }
 
+    // If no process has come for it in an hour, the claim is granted and its call refused, so that the time limits run.
+    private boolean isForAnotherAccount(LockedRefund refund) {
+        String account = accounts.apply(refund.row.getProvider());
+        return account == null
+                || (!account.equals(refund.row.getProviderAccount())
+                        && refund.now()
+                                .isBefore(Objects.requireNonNull(Jobs.dueAt(refund.row))
+                                        .plus(LONGEST_PAUSE_RETRY)));
+    }
+
     // The wait grows with the length of the pause, so a paused backlog causes little load. The sweep wakes the refund
     // after the pause.
     private static ClaimAnswer paused(LockedRefund refund, String why, @Nullable Instant since) {
@@ -113,15 +124,13 @@ public final class Claims {
         return new ClaimAnswer(Result.PAUSED, refund.status().delayed(wait, "paused: " + why), null);
     }
 
-    // A takeover always looks up: the previous holder may have sent the refund before it died. A closed refund is never
-    // sent.
+    // A takeover always looks up: the previous holder may have sent the refund before it died.
     private static NextAction action(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }
 
     private ClaimAnswer take(LockedRefund refund, UUID claimId) {
         RefundJobsRecord row = refund.row;
-        boolean closed = refund.state().isClosed();
         boolean takeover = refund.holder() != null;
         if (takeover) {
             refund.endClaim(Cause.TAKEN_OVER.word());
@@ -131,12 +140,7 @@ public final class Claims {
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());
         row.setLeaseUntil(refund.now().plus(holder.lease()));
-        if (closed) {
-            refund.update();
-        } else {
-            Transitions.apply(
-                    refund, takeover ? Cause.TAKEN_OVER : Cause.CLAIMED, holder.worker(), row.getNextAction());
-        }
+        Transitions.apply(refund, takeover ? Cause.TAKEN_OVER : Cause.CLAIMED, holder.worker(), row.getNextAction());
         PlainSql.execute(
                 refund.sql,
                 "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, worker) VALUES (?,"
@@ -144,7 +148,7 @@ public final class Claims {
                 row.getId(),
                 row.getAttempt(),
                 row.getClaimId(),
-                closed ? RefundHistory.VERIFY : row.getNextAction(),
+                row.getNextAction(),
                 refund.now(),
                 holder.worker());
         return claimed(refund);

@@ -1,9 +1,13 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -12,28 +16,27 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies evidence to a refund in the transaction that stores it. Evidence never moves money: it makes the refund due
- * for a claim, and stays unread until that claim's write has evaluated it.
+ * Applies evidence in the transaction that stores it. What it says about money goes to its outflow at once. An open refund only
+ * becomes due for a claim, and the evidence stays unread until that claim's write has evaluated it.
  */
 public final class EvidenceRule {
-    /** The outcomes by which a provider says that it has paid or is paying, as ordered or not. */
-    public static final Set<String> PAYOUTS = Set.of(
-            new Succeeded("").word(),
-            new ProviderOutcome.Pending("", "").word(),
-            new ProviderOutcome.Mismatch("").word());
 
     private static final Logger LOG = LoggerFactory.getLogger(EvidenceRule.class);
 
@@ -45,14 +48,6 @@ public final class EvidenceRule {
      * @return whether the refund is due earlier now, so that its workflow must be woken
      */
     public static boolean arrived(LockedRefund refund, Observation observation) {
-        if (isPaidAnotherWay(refund) && PAYOUTS.contains(observation.outcome().word())) {
-            // Even a hint raises the alert: the sooner a person knows, the likelier the transfer can be recalled.
-            Transactions.afterCommit(
-                    refund.sql,
-                    () -> LOG.error(
-                            "paid_both_ways: job {} was paid another way, and its provider now reports a payout",
-                            refund.row.getId()));
-        }
         if (!matters(refund, observation)) {
             return false;
         }
@@ -74,39 +69,110 @@ public final class EvidenceRule {
     }
 
     /**
-     * Marks all evidence as read, except those of {@code left} that still matter. Call it after the row has its new
-     * state.
+     * Applies a report to the outflow that it names, and recounts the payment.
+     *
+     * @param refund the refund that the report names; null if none
+     * @param outcome what the report means for that refund
      */
-    static void leaveUnread(LockedRefund refund, Collection<Observation> left) {
-        Set<Observation> unread = refund.history().unread().keySet();
-        List<Observation> kept = left.stream()
-                .filter(observation -> matters(refund, observation))
-                .toList();
-        List<Long> read = unread.stream()
-                .filter(observation -> !kept.contains(observation))
-                .map(Observation::id)
-                .toList();
-        if (!read.isEmpty()) {
+    public static LockedOutflow count(
+            DSLContext sql,
+            @Nullable LockedRefund refund,
+            ReportedRefund told,
+            Origin origin,
+            ProviderOutcome outcome) {
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
+        outflow.learn(told, origin, refund == null ? null : refund.row);
+        save(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
+        return outflow;
+    }
+
+    /** Counts what a reply or an event says about this refund, where no adapter has described the provider's refund. */
+    public static void count(LockedRefund refund, ProviderOutcome outcome, CallResult.Reply reply, Origin origin) {
+        Money ordered = Jobs.amount(refund.row);
+        ReportedRefund told = ReportedRefund.of(outcome, ordered);
+        String id = reply.providerRefundId();
+        if (told != null) {
+            count(refund.sql, refund, told, origin, outcome);
+        } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
+            List<String> payment = List.of(refund.history().providerPaymentId());
+            for (String candidate : candidates) {
+                var maybe = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
+                count(refund.sql, null, maybe, origin.asHint(), outcome);
+            }
+        } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
+            // Neither outcome says what became of the money, so a look-up must.
+            var unclear = new ReportedRefund(
+                    id,
+                    List.of(),
+                    reply.amount(),
+                    outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
+            // It does not revive a proven failure, because a reply about that very failure reads the same.
+            var hint = new Origin(origin.provider(), origin.account(), origin.source(), Origin.Grade.HINT, true);
+            count(refund.sql, refund, unclear, hint, outcome);
+        }
+    }
+
+    /**
+     * Saves a changed outflow and recounts its payment. If it was the last confirmed outflow of a succeeded refund, that refund is
+     * returned.
+     *
+     * @param locked the refund that this transaction has locked; null if none
+     * @param code why the money came back, for the caller
+     * @return whether anything changed
+     */
+    public static boolean save(DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
+        boolean changed = outflow.save();
+        Long pays = outflow.outflow().pays();
+        if (pays != null) {
+            boolean isLocked = locked != null && pays.equals(locked.row.getId());
+            if (isLocked) {
+                Objects.requireNonNull(locked).gainedOutflow();
+            }
+            if (outflow.isNewlyReversed()) {
+                // Locked out of order only if it was booked just now. The server then ends a deadlock, and we try
+                // again.
+                returnIfUnpaid(isLocked ? Objects.requireNonNull(locked) : LockedRefund.lock(sql, pays), code);
+            }
+        }
+        outflow.recount();
+        return changed;
+    }
+
+    static void returnIfUnpaid(LockedRefund refund, String code) {
+        RefundJobsRecord row = refund.row;
+        if (refund.state() == RefundState.SUCCEEDED
+                && !refund.sql.fetchExists(
+                        OUTFLOWS,
+                        Outflows.ofPayment(row.getScope(), row.getPaymentId()),
+                        OUTFLOWS.JOB_ID.eq(row.getId()),
+                        OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))) {
+            row.setFailureCode(FencedWrites.failureCode(code));
+            Transitions.apply(refund, Cause.RETURNED, Transitions.SYSTEM_ACTOR, code);
+            // The runbook finds this line by its first word.
+            Transactions.afterCommit(
+                    refund.sql,
+                    () -> LOG.warn(
+                            "refund_returned: job {}: {}; the payment's balance is open again", row.getId(), code));
+        }
+    }
+
+    /** Marks all evidence as read. */
+    static void markRead(LockedRefund refund) {
+        if (!refund.history().unread().isEmpty()) {
             refund.sql
                     .deleteFrom(UNREAD_EVIDENCE)
                     .where(UNREAD_EVIDENCE.JOB_ID.eq(refund.row.getId()))
-                    .and(UNREAD_EVIDENCE.OBSERVATION_ID.in(read))
                     .execute();
-            unread.retainAll(kept);
-        }
-        kept.forEach(observation -> markUnread(refund, observation));
-        if (!kept.isEmpty() && refund.holder() == null) {
-            makeDue(refund);
+            refund.history().unread().clear();
         }
     }
 
     /** Whether unread evidence proves how an open refund ended, so that its claim needs no call. */
     public static boolean hasUnreadProof(LockedRefund refund) {
-        return !refund.state().isClosed()
-                && refund.history().unread().keySet().stream()
-                        .filter(Observation::verified)
-                        .map(Observation::outcome)
-                        .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
+        return refund.history().unread().keySet().stream()
+                .filter(Observation::verified)
+                .map(Observation::outcome)
+                .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
     }
 
     private static void makeDue(LockedRefund refund) {
@@ -122,25 +188,13 @@ public final class EvidenceRule {
         row.setHold(null);
     }
 
-    /** Whether the observation can affect the outcome of an open refund, or contradicts a closed one. */
+    /** Whether the observation can affect the outcome of an open refund. */
     private static boolean matters(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        boolean changed = outcome.equals(ProviderEvent.CHANGED);
-        boolean booked = Objects.equals(outcome.namedRefundId(), refund.row.getProviderRefundId());
-        return switch (refund.state()) {
-            case READY, RUNNING, MANUAL_REVIEW ->
-                changed
+        return !refund.state().isClosed()
+                && (outcome.equals(ProviderEvent.CHANGED)
                         || !observation.verified()
-                        || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent);
-            // The booked refund was returned, or a second one was paid.
-            case SUCCEEDED -> changed || (booked ? outcome instanceof Failed : outcome instanceof Succeeded);
-            case FAILED -> outcome instanceof Succeeded || (changed && isPaidAnotherWay(refund));
-            case RETURNED, CANCELLED -> false;
-        };
-    }
-
-    private static boolean isPaidAnotherWay(LockedRefund refund) {
-        return Cause.PAID_ANOTHER_WAY.word().equals(refund.row.getFailureCode());
+                        || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
     }
 
     private static void markUnread(LockedRefund refund, Observation observation) {

@@ -9,10 +9,12 @@ import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundFacts;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SendRules;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -25,6 +27,8 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -180,11 +184,15 @@ public final class FencedCalls {
         // was decided.
         var route = new SendRules.Route(
                 history.pause(), history.serverChanged(), facts.isKeyTooOld(contract, refund.now()));
+        SendRules.Payment payment = SendFacts.payment(refund);
         // A send in doubt had its own read, and its money may be in the provider's total.
-        return contract.terms().readsPayment() && !facts.hasSendInDoubt(contract)
-                ? SendRules.refusal(
-                        route, SendFacts.refund(refund), SendFacts.payment(refund), SendFacts.read(refund, read))
-                : SendRules.refusal(route, SendFacts.refund(refund), SendFacts.payment(refund));
+        Refused refusal = contract.terms().readsPayment() && !facts.hasSendInDoubt(contract)
+                ? SendRules.refusal(route, SendFacts.refund(refund), payment, SendFacts.read(refund, read))
+                : SendRules.refusal(route, SendFacts.refund(refund), payment);
+        if (refusal != null && refusal.reason() == StopReason.OUTSIDE_REPORTED) {
+            Outflows.hurry(refund.sql, Objects.requireNonNull(payment.books()).awaited());
+        }
+        return refusal;
     }
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
@@ -234,7 +242,7 @@ public final class FencedCalls {
         }
     }
 
-    private static Stored store(@Nullable LockedRefund refund, CallResult result) {
+    private Stored store(@Nullable LockedRefund refund, CallResult result) {
         ProviderOutcome outcome = result.outcome();
         if (refund == null) {
             LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
@@ -276,8 +284,21 @@ public final class FencedCalls {
         var source = source(order.provider(), Objects.requireNonNull(accounts.apply(order.provider())), result, false);
         var about = new NewObservation.About(null, null, order.providerKey().value(), null);
         try {
-            transactions.write(
-                    sql -> ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), reply)));
+            transactions.write(sql -> {
+                ReportedRefund told = ReportedRefund.of(result.outcome(), order.amount());
+                if (told != null) {
+                    var origin = new Origin(
+                            source.provider(),
+                            source.account(),
+                            Outflow.Source.of(source.kind()),
+                            Origin.Grade.HINT,
+                            true);
+                    var placed = new ReportedRefund(
+                            told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
+                    EvidenceRule.count(sql, null, placed, origin, result.outcome());
+                }
+                return ObservationLog.append(sql, new NewObservation(source, about, result.outcome(), reply));
+            });
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }
@@ -289,7 +310,7 @@ public final class FencedCalls {
                 provider, account, kind, kind + "/" + result.fence().claimId(), proof);
     }
 
-    private static void observe(LockedRefund refund, CallResult result, CallResult.Reply reply, boolean late) {
+    private void observe(LockedRefund refund, CallResult result, CallResult.Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = result.fence().attempt().number();
         // The reply to our own call is a proof.
@@ -305,10 +326,24 @@ public final class FencedCalls {
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
         }
-        // The holder's own reply to an open refund need not be marked unread: the next write evaluates all evidence,
-        // and no send can come before it.
-        if (late || refund.state().isClosed()) {
+        // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can come
+        // before it.
+        if (late) {
             EvidenceRule.arrived(refund, refund.history().observation(id));
+        }
+        ProviderContract contract = contracts.apply(row.getProvider());
+        var origin = new Origin(
+                row.getProvider(),
+                row.getProviderAccount(),
+                Outflow.Source.of(source.kind()),
+                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
+                contract == null || contract.isFailureFinal());
+        // Until that write, the reservation stands for the holder's own success.
+        if (late || !(result.outcome() instanceof ProviderOutcome.Succeeded)) {
+            EvidenceRule.count(refund, result.outcome(), reply, origin);
+        }
+        if (reply.hint() != null) {
+            Outflows.hint(refund.sql, origin, refund.payment(), reply.hint());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -10,13 +11,12 @@ import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundPolicy;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyDecision;
-import dev.refundfence.refund.VerifyPolicy;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -27,19 +27,19 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The one write that ends a claim: locks the refund under the fence, evaluates all stored evidence, and applies the
@@ -47,7 +47,6 @@ import org.slf4j.LoggerFactory;
  * {@link CommitUnknownException}. Thread-safe.
  */
 public final class FencedWrites {
-    private static final Logger LOG = LoggerFactory.getLogger(FencedWrites.class);
     private static final int PENDING_REASON_LENGTH = 255;
     private static final int FAILURE_CODE_LENGTH = 128;
 
@@ -68,38 +67,40 @@ public final class FencedWrites {
 
     /** Decides, writes and ends the claim. */
     public WriteAnswer write(Fence fence) {
-        return write(fence, FencedWrites::decideOpen, FencedWrites::decideClosed);
+        return write(fence, FencedWrites::decide);
     }
 
     /** Lets tests force a decision. */
-    WriteAnswer write(Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
+    WriteAnswer write(Fence fence, Policy policy) {
         WriteAnswer answer;
         try {
-            answer = transactions.run(sql -> write(sql, fence, open, closed));
-        } catch (DuplicateKeyException taken) {
-            if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
+            answer = transactions.run(sql -> write(sql, fence, policy));
+        } catch (DuplicateKeyException | PaysAnotherException taken) {
+            if (taken instanceof DuplicateKeyException key && !key.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
             Decision review = new Decision.Review(
                     ReviewReason.AMBIGUOUS_LOOKUP,
                     Decision.Why.because("the provider's refund belongs to another refund already"));
-            answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review, closed));
+            answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
         }
         transactions.report(new MetricEvent.WriteRequested(answer));
         return answer;
     }
 
-    private TransactionResult<WriteAnswer> write(
-            DSLContext sql, Fence fence, Policy<Decision> open, Policy<VerifyDecision> closed) {
+    /** The outflow to be booked pays another refund. Rolls the transaction back. */
+    private static final class PaysAnotherException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Policy policy) {
         LockedRefund refund = LockedRefund.lock(sql, fence);
         if (refund == null) {
             return TransactionResult.rollBack(alreadyEnded(sql, fence));
         }
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(notBefore(refund, contract));
-        String decided = refund.state().isClosed()
-                ? apply(refund, closed.decide(refund, contract))
-                : apply(refund, open.decide(refund, contract));
+        String decided = apply(refund, policy.decide(refund, contract), contract);
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
     }
 
@@ -110,14 +111,12 @@ public final class FencedWrites {
             if (refund == null) {
                 return Verdict.RESCHEDULE;
             }
-            return refund.state().isClosed()
-                    ? Verdict.of(decideClosed(refund, contract(refund)))
-                    : Verdict.of(decideOpen(refund, contract(refund)));
+            return Verdict.of(decide(refund, contract(refund)));
         });
     }
 
-    interface Policy<T> {
-        T decide(LockedRefund refund, ProviderContract contract);
+    interface Policy {
+        Decision decide(LockedRefund refund, ProviderContract contract);
     }
 
     private ProviderContract contract(LockedRefund refund) {
@@ -130,9 +129,9 @@ public final class FencedWrites {
         return contract;
     }
 
-    static Decision decideOpen(LockedRefund refund, ProviderContract contract) {
+    static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        ProviderOutcome outcome = EvidenceFold.fold(history.observations(), history.lastOutcome());
+        ProviderOutcome outcome = outcome(refund);
         Decision decision = RefundPolicy.decide(history.facts(refund.row), outcome, contract, history.now());
         // The server was adopted after this claim. An earlier run of this write and the send after it may be among the
         // lost commits, so look up first.
@@ -143,34 +142,22 @@ public final class FencedWrites {
                 : decision;
     }
 
-    static VerifyDecision decideClosed(LockedRefund refund, ProviderContract contract) {
+    /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
+    private static ProviderOutcome outcome(LockedRefund refund) {
         RefundHistory history = refund.history();
-        Set<Observation> unread = history.unread().keySet();
-        var closed = new VerifyPolicy.Closed(
-                refund.state(),
-                refund.row.getProviderRefundId(),
-                (int) history.claims().stream()
-                        .filter(claim -> claim.kind().equals(RefundHistory.VERIFY))
-                        .count(),
-                history.unread().values().stream()
-                        .min(Comparator.naturalOrder())
-                        .orElse(null),
-                VerifyPolicy.successes(
-                        history.observations().stream()
-                                .map(Observation::outcome)
-                                .toList(),
-                        outcomes(history.observations(), true),
-                        contract));
-        var evidence =
-                new VerifyPolicy.Evidence(history.lastOutcome(), outcomes(unread, true), outcomes(unread, false));
-        return VerifyPolicy.decide(closed, evidence, contract, history.now());
-    }
-
-    private static List<ProviderOutcome> outcomes(Collection<Observation> observations, boolean verified) {
-        return observations.stream()
-                .filter(observation -> observation.verified() == verified)
-                .map(Observation::outcome)
-                .toList();
+        List<Observation> observations = history.observations();
+        if (observations.stream().anyMatch(observation -> !observation.verified())) {
+            Set<String> refuted = refund.sql
+                    .select(OUTFLOWS.REFERENCE)
+                    .from(OUTFLOWS)
+                    .where(Outflows.ofPayment(refund.row.getScope(), refund.row.getPaymentId()))
+                    .and(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word()))
+                    .fetchSet(OUTFLOWS.REFERENCE);
+            observations = observations.stream()
+                    .filter(observation -> observation.verified() || !refuted.contains(observation.providerRefundId()))
+                    .toList();
+        }
+        return EvidenceFold.fold(observations, history.lastOutcome());
     }
 
     /** Evidence causes at most one look-up per polling interval, and none before the provider's Retry-After. */
@@ -195,13 +182,11 @@ public final class FencedWrites {
         return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
     }
 
-    private String apply(LockedRefund refund, Decision decision) {
+    private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
+        countUnbooked(refund, decision, contract);
         switch (decision) {
-            case Decision.Complete(String providerRefundId) -> {
-                row.setProviderRefundId(providerRefundId);
-                Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
-            }
+            case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Why why) -> {
                 row.setNextAction(next.word());
                 row.setNextRunAt(nextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
@@ -209,7 +194,7 @@ public final class FencedWrites {
                 Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
-                row.setFailureCode(Bounded.text(code, FAILURE_CODE_LENGTH));
+                row.setFailureCode(failureCode(code));
                 Transitions.apply(refund, Cause.FAILED, worker, code);
             }
             case Decision.Review(ReviewReason reason, Decision.Why why) -> {
@@ -221,50 +206,74 @@ public final class FencedWrites {
         return OperatorText.decision(decision);
     }
 
-    private String apply(LockedRefund refund, VerifyDecision end) {
-        RefundHistory history = refund.history();
-        if (end instanceof VerifyDecision.Returned(String code)) {
-            refund.row.setFailureCode(Bounded.text(code, FAILURE_CODE_LENGTH));
-            Transitions.apply(refund, Cause.RETURNED, worker, code);
-        } else if (end instanceof VerifyDecision.Unconfirmed(Duration after)) {
-            refund.endClaim(end.word());
-            refund.row.setNextRunAt(Collections.max(List.of(refund.now().plus(after), refund.row.getNotBefore())));
-            refund.update();
-        } else {
-            refund.endClaim(end.word());
-            refund.row.setNextRunAt(null);
-            // A change reported after the claim may be newer than the look-up's reply, so it stays unread.
-            Instant claimedAt = history.claims().getLast().call().claimedAt();
-            EvidenceRule.leaveUnread(
-                    refund,
-                    history.unread().keySet().stream()
-                            .filter(observation -> observation.outcome().equals(ProviderEvent.CHANGED)
-                                    && observation.receivedAt().isAfter(claimedAt))
-                            .toList());
-            refund.update();
+    private void complete(LockedRefund refund, String providerRefundId, ProviderContract contract) {
+        RefundJobsRecord row = refund.row;
+        row.setProviderRefundId(providerRefundId);
+        row.setMovedMinor(row.getAmountMinor());
+        Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
+        if (!refund.hasOutflows() && Outflows.tryToAddBooked(refund.sql, row, origin.source(), refund.now())) {
+            Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
+            return;
         }
-        Transactions.afterCommit(refund.sql, () -> log(refund.row.getId(), end));
-        return OperatorText.decision(end);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
+        var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
+        if (!outflow.learn(paid, origin, row)) {
+            throw new PaysAnotherException();
+        }
+        outflow.bookAs(row, refund.now());
+        outflow.save();
+        refund.gainedOutflow();
+        Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
+        outflow.recount();
+        // Its failure may have been proven before this success arrived.
+        EvidenceRule.returnIfUnpaid(refund, "failed");
+    }
+
+    /** Counts the replies that were left to this write, and that it does not book. */
+    private static void countUnbooked(LockedRefund refund, Decision decision, ProviderContract contract) {
+        for (Observation reply : refund.history().observations()) {
+            if (reply.attempt() != null
+                    && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
+                    && !decision.equals(new Decision.Complete(id))) {
+                // An earlier claim's reply has had its turn to contradict a failure.
+                boolean earlier = reply.attempt() < refund.row.getAttempt();
+                count(
+                        refund,
+                        reply.outcome(),
+                        origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
+            }
+        }
+        // The policy has judged that no later send can revive it.
+        if (decision instanceof Decision.Fail && outcome(refund) instanceof ProviderOutcome.Failed failed) {
+            count(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
+        }
+    }
+
+    private static void count(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
+        ReportedRefund told = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
+        EvidenceRule.count(refund.sql, refund, told, origin, outcome);
+    }
+
+    private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
+        boolean send = refund.history().claims().getLast().call().kind() == NextAction.SEND;
+        return new Origin(
+                refund.row.getProvider(),
+                refund.row.getProviderAccount(),
+                send ? Outflow.Source.SEND : Outflow.Source.LOOKUP,
+                grade,
+                failureIsFinal);
+    }
+
+    /** A provider's code as it is stored. The books and callers read {@code paid_another_way} as our own word. */
+    static String failureCode(String code) {
+        return Bounded.text(
+                code.equals(Cause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);
     }
 
     private static void explain(RefundJobsRecord row, Decision.Why why) {
         row.setPendingReason(Bounded.text(why.text(), PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());
-        }
-    }
-
-    // The runbook finds these lines by their first word.
-    private static void log(long jobId, VerifyDecision end) {
-        String what = "job " + jobId + ": " + OperatorText.decision(end);
-        switch (end) {
-            case VerifyDecision.Returned b ->
-                LOG.warn("refund_returned: {}; the payment's balance is open again", what);
-            case VerifyDecision.Confirmed c -> LOG.error("succeeded_after_failed: {} with confirm_succeeded", what);
-            case VerifyDecision.PaidTwice p -> LOG.error("paid_twice: {}", what);
-            case VerifyDecision.GivenUp g -> LOG.error("late_evidence_unconfirmed: {}", what);
-            case VerifyDecision.Refuted r -> LOG.info("{}", what);
-            case VerifyDecision.Unconfirmed u -> LOG.info("{}", what);
         }
     }
 
@@ -276,9 +285,7 @@ public final class FencedWrites {
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(fence.attempt().number()))
                 .and(REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString()))
                 .fetchOne(REFUND_ATTEMPTS.ENDED_AS);
-        if (endedAs == null
-                || endedAs.equals(Cause.TAKEN_OVER.word())
-                || endedAs.equals(Cause.CONFIRM_SUCCEEDED.word())) {
+        if (endedAs == null || endedAs.equals(Cause.TAKEN_OVER.word())) {
             return WriteAnswer.SUPERSEDED;
         }
         return new WriteAnswer(

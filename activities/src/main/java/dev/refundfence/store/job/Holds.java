@@ -3,9 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
@@ -21,8 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,30 +29,24 @@ public final class Holds {
     /** The {@code decision} in {@code refund_approvals} that allows a send. */
     public static final String APPROVED = "approved";
 
-    /** Selects the rows of {@code refund_jobs} for which {@link #hasUnapprovedTransfer} is true. */
-    public static final Condition HAS_UNAPPROVED_TRANSFER = lastTransferResolution(
-                    REVIEW_RESOLUTIONS.APPLIED_AT.isNull())
-            .gt(lastTransferResolution(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
-
     private final Transactions transactions;
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
     }
 
-    /** Whether an operator has proposed {@code paid_another_way}, at any attempt, and it is neither approved nor dismissed. */
-    public static boolean hasUnapprovedTransfer(DSLContext sql, long jobId) {
-        return sql.fetchExists(REFUND_JOBS, REFUND_JOBS.ID.eq(jobId), HAS_UNAPPROVED_TRANSFER);
-    }
-
     /** Whether the refund needs an approval and has none for its present {@link #digest}. */
     public static boolean lacksApproval(LockedRefund refund) {
-        RefundJobsRecord row = refund.row;
+        return lacksApproval(refund.sql, refund.row, refund.history());
+    }
+
+    /** The same for a refund that need not be locked. */
+    public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, RefundHistory history) {
         return row.getApprovalRequired()
-                && !refund.sql.fetchExists(
+                && !sql.fetchExists(
                         REFUND_APPROVALS,
                         REFUND_APPROVALS.JOB_ID.eq(row.getId()),
-                        REFUND_APPROVALS.DIGEST.eq(digest(row, refund.history().providerPaymentId())),
+                        REFUND_APPROVALS.DIGEST.eq(digest(row, history.providerPaymentId())),
                         REFUND_APPROVALS.DECISION.eq(APPROVED));
     }
 
@@ -107,19 +97,6 @@ public final class Holds {
         return true;
     }
 
-    /** The id of the refund's newest such proposal of a transfer or applied dismissal; 0 if there is none. */
-    private static Field<Long> lastTransferResolution(Condition which) {
-        Condition dismissed =
-                REVIEW_RESOLUTIONS.RESOLUTION.eq("dismiss").and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull());
-        return DSL.field(DSL.select(DSL.coalesce(DSL.max(REVIEW_RESOLUTIONS.ID), DSL.inline(0L)))
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), which)
-                .and(REVIEW_RESOLUTIONS
-                        .RESOLUTION
-                        .eq(Cause.PAID_ANOTHER_WAY.word())
-                        .or(dismissed)));
-    }
-
     private static void set(RefundJobsRecord row, Hold hold) {
         row.setHold(hold.word());
         row.setPendingReason(hold.text());
@@ -150,8 +127,7 @@ public final class Holds {
 
     /** Lifts at most {@code limit} holds that outlived their dispute, because a process died between the two commits. */
     public List<Long> liftLeftOver(int limit) {
-        Condition over = PAYMENTS.DISPUTED.isFalse().or(PAYMENTS.DISPUTE_LOST_AT.ge(REFUND_JOBS.CREATED_AT));
-        return recheck(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(over), limit);
+        return recheck(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()).and(PAYMENTS.DISPUTED.isFalse()), limit);
     }
 
     // Each refund has a transaction of its own, because a refund is locked before its payment and never after.

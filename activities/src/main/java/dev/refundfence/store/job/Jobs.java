@@ -3,9 +3,11 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -48,6 +50,19 @@ public final class Jobs {
     /** The refund's request without reason and metadata, which must not reach Temporal. */
     public static RefundRequest request(RefundJobsRecord row) {
         return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
+    }
+
+    /** The data for a provider call. */
+    public static CallOrder order(RefundJobsRecord row, String providerPaymentId) {
+        return new CallOrder(
+                key(row),
+                row.getProvider(),
+                new ProviderKey(row.getProviderKey()),
+                providerPaymentId,
+                amount(row),
+                row.getProviderRefundId(),
+                row.getSentRequest(),
+                row.getCreatedAt());
     }
 
     /** When the next claim may be made; null if there is nothing to claim. */

@@ -1,17 +1,19 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.payment.Balances;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A refund's row, locked for one transaction. This lock is always taken first; the order is job, attempt, payment. */
+/** A refund's row, locked for one transaction. This lock is always taken first; the order is refund, attempt, outflow, payment. */
 public final class LockedRefund {
     private static final String LOCK = "SELECT " + PlainSql.columns(REFUND_JOBS) + " FROM refund_jobs WHERE ";
 
@@ -30,6 +32,7 @@ public final class LockedRefund {
     public final RefundJobsRecord row;
 
     private @Nullable RefundHistory history;
+    private boolean gainedOutflow;
 
     private LockedRefund(DSLContext sql, RefundJobsRecord row) {
         this.sql = sql;
@@ -76,6 +79,20 @@ public final class LockedRefund {
         return history;
     }
 
+    /** Whether any outflow pays it, apart from one that its own completion adds. */
+    boolean hasOutflows() {
+        return gainedOutflow || history().hasOutflows();
+    }
+
+    void gainedOutflow() {
+        gainedOutflow = true;
+    }
+
+    /** Its payment, read without a lock. */
+    public PaymentsRecord payment() {
+        return sql.fetchSingle(PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()));
+    }
+
     public Instant now() {
         return history().now();
     }
@@ -98,15 +115,7 @@ public final class LockedRefund {
 
     /** The data for a provider call. */
     public CallOrder order() {
-        return new CallOrder(
-                Jobs.key(row),
-                row.getProvider(),
-                new ProviderKey(row.getProviderKey()),
-                history().providerPaymentId(),
-                Jobs.amount(row),
-                row.getProviderRefundId(),
-                row.getSentRequest(),
-                row.getCreatedAt());
+        return Jobs.order(row, history().providerPaymentId());
     }
 
     /** Ends the current claim, if any. {@link #update} must follow. */

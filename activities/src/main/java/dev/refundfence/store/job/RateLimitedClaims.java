@@ -89,7 +89,7 @@ public final class RateLimitedClaims {
         return counted(claims.claim(key, claimId, provider::equals));
     }
 
-    /** Takes one call from the provider's rate limit for a look-up that has no refund of ours. False if it has no room now. */
+    /** Takes one call, with as many permits as a claim takes, for the look-up of an outflow. False if there is no room now. */
     public boolean takeCall(String provider) {
         return rateLimit(provider).drawAndTake();
     }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Everything that a decision needs besides the refund's row, read in one statement after the row is locked.
  *
  * @param now the database's time
- * @param disputeLostAt when we learnt of the payment's newest lost dispute; null if it has none
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
- * @param hasOutsideMoney whether money has left the payment other than by our refunds
+ * @param irregular whether the payment has outflows that are not plain
+ * @param hasOutflows whether any outflow pays this refund
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
  * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
@@ -42,9 +42,9 @@ public record RefundHistory(
         Instant now,
         String providerPaymentId,
         boolean disputed,
-        @Nullable Instant disputeLostAt,
         boolean exceeded,
-        boolean hasOutsideMoney,
+        boolean irregular,
+        boolean hasOutflows,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
         boolean serverChanged,
@@ -53,13 +53,11 @@ public record RefundHistory(
         List<Observation> observations,
         Map<Observation, Instant> unread) {
 
-    /** The {@code kind} of a claim that looks up a closed refund. */
-    static final String VERIFY = "verify";
-
     // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
     private static final String QUERY = """
-            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.dispute_lost_at, p.excess_minor,
-                p.outside_minor, s.changed_at,
+            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
+                EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
+                    AS has_outflows, s.changed_at,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
@@ -79,16 +77,16 @@ public record RefundHistory(
     /** A row of {@code refund_attempts}. */
     record Claim(
             String claimId,
-            String kind,
             RefundFacts.Call call,
             @Nullable StopReason stopReason,
             @Nullable String detail,
             Duration retryAfter) {}
 
-    static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
+    /** Without a lock, it is for display only. */
+    public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
         RefundHistory history =
-                PlainSql.query(sql, QUERY, RefundHistory::of, id, id, id, job.getScope(), job.getPaymentId());
+                PlainSql.query(sql, QUERY, RefundHistory::of, id, id, id, id, job.getScope(), job.getPaymentId());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -101,9 +99,9 @@ public record RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
                 rows.getBoolean("disputed"),
-                timeOrNull(rows, "dispute_lost_at"),
                 rows.getLong("excess_minor") > 0,
-                rows.getLong("outside_minor") > 0,
+                rows.getInt("irregular_outflows") > 0,
+                rows.getBoolean("has_outflows"),
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
                 rows.getBoolean("server_changed"),
@@ -127,17 +125,15 @@ public record RefundHistory(
     }
 
     private static Claim claim(ResultSet row) throws SQLException {
-        String kind = row.getString("kind");
         RefundFacts.Call call = new RefundFacts.Call(
                 new Attempt(row.getLong("attempt")),
-                kind.equals(NextAction.SEND.word()) ? NextAction.SEND : NextAction.RECONCILE,
+                NextAction.of(row.getString("kind")),
                 row.getTimestamp("claimed_at").toInstant(),
                 timeOrNull(row, "called_at"),
                 row.getString("call_outcome"));
         String stopReason = row.getString("stop_reason");
         return new Claim(
                 row.getString("claim_id"),
-                kind,
                 call,
                 stopReason == null ? null : StopReason.of(stopReason),
                 row.getString("detail"),
@@ -155,6 +151,7 @@ public record RefundHistory(
                         row.getString("words"),
                         row.getString("temporary_reason"),
                         row.getBoolean("replayed")),
+                row.getString("provider_refund_id"),
                 row.getBoolean("verified"),
                 row.getTimestamp("received_at").toInstant());
     }

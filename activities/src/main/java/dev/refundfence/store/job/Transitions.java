@@ -2,7 +2,6 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -10,14 +9,11 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.outbox.RefundEvent;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.OutsideMoney;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.jooq.DSLContext;
@@ -44,46 +40,50 @@ public final class Transitions {
     public static void insert(DSLContext sql, RefundJobsRecord row, Cause cause) {
         RefundTransitions.Row transition = RefundTransitions.of(null, cause);
         enter(row, transition.to(), row.getCreatedAt());
+        row.setRefused(cause == Cause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(row, values);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
-        applyEffects(sql, row, transition, actor, row.getFailureCode(), Jobs.amount(row));
+        if (transition.money() == RefundTransitions.Booking.RESERVE) {
+            Balances.reserve(sql, row);
+        }
+        record(sql, row, transition, actor, row.getFailureCode());
     }
 
-    /** Applies the transition with the ordered amount. */
+    /** Applies the transition, and writes the other columns that the caller has set. The refund's outflows must be saved first. */
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
-        apply(refund, cause, actor, reason, Jobs.amount(refund.row));
-    }
-
-    /**
-     * Applies the transition, and writes the other columns that the caller has set. {@code toBook} is used only if the
-     * transition books money.
-     */
-    public static void apply(LockedRefund refund, Cause cause, String actor, String reason, Money toBook) {
         RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
-        if (transition.to() != RefundState.RUNNING) {
+        RefundState to = transition.to();
+        if (to != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }
-        enter(refund.row, transition.to(), refund.now());
-        EvidenceRule.leaveUnread(refund, notEvaluated(refund.history(), transition));
+        enter(refund.row, to, refund.now());
+        if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
+            refund.row.setEndedUnpaid(true);
+            refund.row.setRefused(false);
+        }
+        // Only a holder's write evaluates evidence. Once the refund is closed, its outflows carry what is still in
+        // doubt.
+        if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
+            EvidenceRule.markRead(refund);
+        }
         refund.update();
-        applyEffects(refund.sql, refund.row, transition, actor, reason, toBook);
+        settle(refund, transition.money());
+        record(refund.sql, refund.row, transition, actor, reason);
     }
 
-    private static Collection<Observation> notEvaluated(RefundHistory history, RefundTransitions.Row transition) {
-        List<Observation> left = new ArrayList<>();
-        // Only a holder's write evaluates evidence.
-        if (transition.from() != RefundState.RUNNING || transition.to() == RefundState.RUNNING) {
-            left.addAll(history.unread().keySet());
+    private static void settle(LockedRefund refund, RefundTransitions.Booking money) {
+        RefundJobsRecord row = refund.row;
+        boolean done = switch (money) {
+            case NONE, RESERVE -> true;
+            case BOOK -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
+            case RELEASE -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, 0);
+            case RECOUNT -> false;
+        };
+        if (!done) {
+            Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
         }
-        // A hint may be newer than the reply that closes the refund, or its look-up may have got no reply.
-        if (transition.to().isClosed()) {
-            history.observations().stream()
-                    .filter(observation -> !observation.verified())
-                    .forEach(left::add);
-        }
-        return left;
     }
 
     private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
@@ -106,27 +106,12 @@ public final class Transitions {
         }
     }
 
-    private static void applyEffects(
+    private static void record(
             DSLContext sql,
             RefundJobsRecord row,
             RefundTransitions.Row transition,
             String actor,
-            @Nullable String reason,
-            Money toBook) {
-        Money moved = null;
-        switch (transition.money()) {
-            case NONE -> {}
-            case RESERVE -> Balances.reserve(sql, row);
-            case BOOK -> moved = Balances.book(sql, row, toBook, row.getAmountMinor());
-            case BOOK_UNRESERVED -> moved = Balances.book(sql, row, toBook, 0);
-            case RELEASE -> Balances.release(sql, row);
-            case REOPEN -> moved = Balances.reopen(sql, row);
-            case TRANSFER -> {
-                Balances.release(sql, row);
-                bookTransfer(sql, row);
-            }
-            case TRANSFER_UNRESERVED -> bookTransfer(sql, row);
-        }
+            @Nullable String reason) {
         RefundState from = transition.from();
         PlainSql.execute(
                 sql,
@@ -141,26 +126,12 @@ public final class Transitions {
                 Bounded.orNull(reason, REASON_LENGTH),
                 row.getUpdatedAt());
         if (transition.event() != null) {
-            RefundEvent.publish(sql, transition.event(), row, moved);
+            RefundEvent.publish(sql, transition.event(), row, Balances.moved(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(
                         sql, new MetricEvent.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
             }
         }
-    }
-
-    private static void bookTransfer(DSLContext sql, RefundJobsRecord row) {
-        OutsideMoney.put(
-                sql,
-                row.getScope(),
-                row.getPaymentId(),
-                new OutsideMoney.Entry(
-                        OutsideMoney.Kind.TRANSFER,
-                        row.getOperationKey(),
-                        OutsideMoney.State.BOOKED,
-                        Jobs.amount(row),
-                        "operator",
-                        null));
     }
 }

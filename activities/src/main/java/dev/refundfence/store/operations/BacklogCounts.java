@@ -6,27 +6,28 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.VerifyDecision;
-import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Records;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 /**
@@ -185,35 +186,16 @@ public final class BacklogCounts {
         return new Jobs(provider, state, count, Duration.ofSeconds(oldest == null ? 0 : oldest));
     }
 
-    // Must count the same refunds as Reviews.open lists.
     private static Map<String, Long> reviews(DSLContext sql) {
         Map<String, Long> reviews = new HashMap<>();
-        sql.select(REFUND_JOBS.REVIEW_REASON, DSL.count())
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()))
-                .groupBy(REFUND_JOBS.REVIEW_REASON)
+        Stream.of(CaseReason.values()).forEach(reason -> reviews.put(reason.word(), 0L));
+        Table<?> open = Reviews.table();
+        Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
+        sql.select(reason, DSL.count())
+                .from(open)
+                .groupBy(reason)
                 .forEach(row -> reviews.put(row.value1(), row.value2().longValue()));
-        reviews.put(OpenReview.SUCCEEDED_AFTER_FAILED, succeededAfterFailed(sql));
-        reviews.put(OpenReview.PAID_BOTH_WAYS, (long) sql.fetchCount(REFUND_JOBS, Reviews.IS_PAID_BOTH_WAYS));
-        reviews.merge(
-                OpenReview.TRANSFER_UNAPPROVED,
-                (long) sql.fetchCount(REFUND_JOBS, Reviews.HAS_UNAPPROVED_TRANSFER),
-                Long::sum);
-        for (String alert : List.of(OpenReview.PAID_TWICE, OpenReview.LATE_EVIDENCE_UNCONFIRMED)) {
-            reviews.put(alert, (long) sql.fetchCount(REFUND_JOBS, Reviews.hasOpenAlert(alert)));
-        }
         return reviews;
-    }
-
-    private static long succeededAfterFailed(DSLContext sql) {
-        return sql.select(DSL.countDistinct(REFUND_JOBS.ID))
-                .from(REFUND_ATTEMPTS)
-                .join(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID))
-                .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyDecision.Confirmed().word()))
-                .and(REFUND_JOBS.STATE.eq(RefundState.FAILED.word()))
-                .fetchSingle()
-                .value1();
     }
 
     private static Map<String, Long> ofHeld(DSLContext sql, Field<? extends Number> aggregate) {

@@ -1,35 +1,42 @@
 package dev.refundfence.store.operations;
 
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.OutsideMoney;
-import dev.refundfence.store.review.Resolution;
-import java.math.BigDecimal;
+import dev.refundfence.store.payment.Cases;
 import java.util.ArrayList;
 import java.util.List;
-import org.jooq.Condition;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record1;
-import org.jooq.Select;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
-/** Checks that payments, refunds and bookings agree with each other. Changes nothing. Thread-safe. */
+/**
+ * Checks that the stored sums and cases are what the refunds and outflows give, and that each success has its outflow. It cannot know
+ * what no provider has reported. Changes nothing. Thread-safe.
+ */
 public final class BookAudit {
 
-    /** The states in which a refund's amount is reserved. */
-    private static final List<String> RESERVING =
-            List.of(RefundState.READY.word(), RefundState.RUNNING.word(), RefundState.MANUAL_REVIEW.word());
+    private static final int PAGE = 500;
 
-    /** The states in which a refund has a booking. */
-    private static final List<String> BOOKED = List.of(RefundState.SUCCEEDED.word(), RefundState.RETURNED.word());
+    private static final List<Field<? extends Number>> SUMS = List.of(
+            PAYMENTS.RESERVED_MINOR,
+            PAYMENTS.REFUNDED_MINOR,
+            PAYMENTS.OUTSIDE_MINOR,
+            PAYMENTS.EXCESS_MINOR,
+            PAYMENTS.REPORTED_MINOR);
 
     private final Transactions transactions;
 
@@ -40,106 +47,114 @@ public final class BookAudit {
     /**
      * An inconsistency in the books.
      *
-     * @param what a balance column, {@code payment_refunds}, {@code outside_money} or {@code number of payments}
+     * @param what a balance column, {@code outflows}, {@code number of cases} or {@code number of payments}
      * @param where the payment or refund, with its scope
-     * @param recomputed what the other rows give; minor units
-     * @param stored what is stored; minor units
+     * @param recomputed what the other rows give; minor units, unless it is a number
+     * @param stored what is stored
      */
     public record BookDifference(String what, String where, long recomputed, long stored) {}
 
-    /**
-     * Compares each payment's balance with its refunds, and each success with its booking; empty if all agree. Each
-     * comparison is one statement, so refunds may be written meanwhile.
-     */
+    /** Empty if all agree. Refunds may be written meanwhile: a payment that seems to differ is read again under its lock. */
     public List<BookDifference> differences() {
-        return transactions.read(sql -> {
-            List<BookDifference> found = new ArrayList<>(balances(sql));
-            found.addAll(successesWithoutRow(sql));
-            found.addAll(rowsWithoutSuccess(sql));
-            found.addAll(refundsWithoutPayment(sql));
-            found.addAll(countedTwice(sql));
-            found.addAll(transfers(sql));
-            return found;
-        });
-    }
-
-    private static List<BookDifference> balances(DSLContext sql) {
-        Field<BigDecimal> reserved = orZero(DSL.select(DSL.sum(REFUND_JOBS.AMOUNT_MINOR))
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.SCOPE.eq(PAYMENTS.SCOPE))
-                .and(REFUND_JOBS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
-                .and(REFUND_JOBS.STATE.in(RESERVING)));
-        Field<BigDecimal> refunded = orZero(DSL.select(DSL.sum(Balances.COUNTED))
-                .from(PAYMENT_REFUNDS)
-                .where(PAYMENT_REFUNDS.SCOPE.eq(PAYMENTS.SCOPE))
-                .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
-                .and(PAYMENT_REFUNDS.RETURNED_AT.isNull()));
-        Field<BigDecimal> outside = orZero(DSL.select(DSL.sum(OUTSIDE_MONEY.COUNTED_MINOR))
-                .from(OUTSIDE_MONEY)
-                .where(OUTSIDE_MONEY.SCOPE.eq(PAYMENTS.SCOPE))
-                .and(OUTSIDE_MONEY.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
-                .and(OutsideMoney.COUNTS));
-        Field<Long> excess = DSL.greatest(
-                DSL.inline(0L),
-                PAYMENTS.RESERVED_MINOR
-                        .plus(PAYMENTS.REFUNDED_MINOR)
-                        .plus(PAYMENTS.OUTSIDE_MINOR)
-                        .minus(PAYMENTS.CAPTURED_MINOR));
-        List<BookDifference> found =
-                new ArrayList<>(differing(sql, PAYMENTS.RESERVED_MINOR, reserved.coerce(Long.class)));
-        found.addAll(differing(sql, PAYMENTS.REFUNDED_MINOR, refunded.coerce(Long.class)));
-        found.addAll(differing(sql, PAYMENTS.OUTSIDE_MINOR, outside.coerce(Long.class)));
-        found.addAll(differing(sql, PAYMENTS.EXCESS_MINOR, excess));
+        List<BookDifference> found = new ArrayList<>();
+        List<PaymentsRecord> page = page(null);
+        while (!page.isEmpty()) {
+            for (PaymentsRecord doubtful : doubtful(page)) {
+                found.addAll(transactions.read(sql -> {
+                    PaymentsRecord payment = Balances.lock(sql, doubtful.getScope(), doubtful.getPaymentId());
+                    return compare(payment, Balances.books(sql, payment), Cases.of(sql, payment));
+                }));
+            }
+            page = page(page.getLast());
+        }
+        found.addAll(transactions.read(BookAudit::outflowsWithoutRefund));
+        found.addAll(transactions.read(BookAudit::refundsWithoutPayment));
         return found;
     }
 
-    private static List<BookDifference> differing(DSLContext sql, Field<Long> stored, Field<Long> recomputed) {
-        return sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, recomputed, stored)
-                .from(PAYMENTS)
-                .where(stored.ne(recomputed))
-                .fetch(row -> new BookDifference(
-                        stored.getName(), "payment " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    /** How many cases are open. They are differences between the books and what callers or people know, not within the books. */
+    public int openCases() {
+        return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
 
-    /** Provider refunds that count both as ours and as outside refunds. */
-    private static List<BookDifference> countedTwice(DSLContext sql) {
-        return sql.select(OUTSIDE_MONEY.SCOPE, OUTSIDE_MONEY.PAYMENT_ID, OUTSIDE_MONEY.COUNTED_MINOR)
-                .from(OUTSIDE_MONEY)
-                .join(PAYMENT_REFUNDS)
-                .on(PAYMENT_REFUNDS.SCOPE.eq(OUTSIDE_MONEY.SCOPE))
-                .and(PAYMENT_REFUNDS.PAYMENT_ID.eq(OUTSIDE_MONEY.PAYMENT_ID))
-                .and(PAYMENT_REFUNDS.PROVIDER_REFUND_ID.eq(OUTSIDE_MONEY.REFERENCE))
-                .where(OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.REFUND.word()))
-                .and(OutsideMoney.COUNTS)
-                .fetch(row -> new BookDifference(
-                        "outside_money", "payment " + row.value1() + "/" + row.value2(), 0, row.value3()));
+    private List<PaymentsRecord> page(@Nullable PaymentsRecord after) {
+        return transactions.read(sql -> sql.selectFrom(PAYMENTS)
+                .where(
+                        after == null
+                                ? DSL.noCondition()
+                                : PAYMENTS.SCOPE
+                                        .gt(after.getScope())
+                                        .or(PAYMENTS.SCOPE
+                                                .eq(after.getScope())
+                                                .and(PAYMENTS.PAYMENT_ID.gt(after.getPaymentId()))))
+                .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                .limit(PAGE)
+                .fetch());
     }
 
-    /** Refunds that were paid another way without a transfer of their amount, and transfers that no two operators recorded. */
-    private static List<BookDifference> transfers(DSLContext sql) {
-        Condition isRecorded = REFUND_JOBS.ID.in(DSL.select(REVIEW_RESOLUTIONS.JOB_ID)
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.PAID_ANOTHER_WAY.word()))
-                .and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull()));
-        Condition isTransfer =
-                OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.TRANSFER.word()).and(OutsideMoney.COUNTS);
-        Condition isItsOwn = OUTSIDE_MONEY
-                .SCOPE
-                .eq(REFUND_JOBS.SCOPE)
-                .and(OUTSIDE_MONEY.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .and(OUTSIDE_MONEY.REFERENCE.eq(REFUND_JOBS.OPERATION_KEY));
-        Field<Long> booked = DSL.coalesce(OUTSIDE_MONEY.COUNTED_MINOR, DSL.inline(0L));
-        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, booked)
-                .from(REFUND_JOBS)
-                .leftJoin(OUTSIDE_MONEY)
-                .on(isItsOwn, isTransfer)
-                .where(isRecorded, booked.ne(REFUND_JOBS.AMOUNT_MINOR))
-                .unionAll(DSL.select(OUTSIDE_MONEY.SCOPE, OUTSIDE_MONEY.REFERENCE, DSL.inline(0L), booked)
-                        .from(OUTSIDE_MONEY)
-                        .where(isTransfer)
-                        .andNotExists(DSL.selectOne().from(REFUND_JOBS).where(isItsOwn, isRecorded)))
-                .fetch(row -> new BookDifference(
-                        "outside_money", "refund " + row.value1() + "/" + row.value2(), row.value3(), row.value4()));
+    private List<PaymentsRecord> doubtful(List<PaymentsRecord> page) {
+        List<PaymentsRecord> doubtful = new ArrayList<>();
+        page.stream()
+                .collect(Collectors.groupingBy(PaymentsRecord::getScope, TreeMap::new, Collectors.toList()))
+                .forEach((scope, payments) -> doubtful.addAll(transactions.read(sql -> {
+                    Map<String, PaymentBooks> books = Balances.books(sql, scope, payments);
+                    List<CasesRecord> cases =
+                            sql.fetch(CASES, CASES.SCOPE.eq(scope), CASES.PAYMENT_ID.in(books.keySet()));
+                    return payments.stream()
+                            .filter(payment -> !compare(
+                                            payment,
+                                            Objects.requireNonNull(books.get(payment.getPaymentId())),
+                                            cases.stream()
+                                                    .filter(stored -> stored.getPaymentId()
+                                                            .equals(payment.getPaymentId()))
+                                                    .toList())
+                                    .isEmpty())
+                            .toList();
+                })));
+        return doubtful;
+    }
+
+    private static List<BookDifference> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
+        String where = "payment " + stored.getScope() + "/" + stored.getPaymentId();
+        PaymentsRecord right = stored.original();
+        Balances.set(right, books.sums());
+        List<BookDifference> found = new ArrayList<>();
+        for (Field<? extends Number> sum : SUMS) {
+            if (!right.get(sum).equals(stored.get(sum))) {
+                found.add(new BookDifference(
+                        sum.getName(),
+                        where,
+                        right.get(sum).longValue(),
+                        stored.get(sum).longValue()));
+            }
+        }
+        // Too high a count only costs a send some statements.
+        if (stored.getIrregularOutflows() < right.getIrregularOutflows()) {
+            found.add(new BookDifference(
+                    "number of irregular outflows",
+                    where,
+                    right.getIrregularOutflows(),
+                    stored.getIrregularOutflows()));
+        }
+        Set<String> due = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
+        if (!due.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {
+            found.add(new BookDifference("number of cases", where, due.size(), cases.size()));
+        }
+        return found;
+    }
+
+    /** Outflows that name a refund which is missing or of another payment, and bookings of a refund that never succeeded. */
+    private static List<BookDifference> outflowsWithoutRefund(DSLContext sql) {
+        return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
+                .from(OUTFLOWS)
+                .leftJoin(REFUND_JOBS)
+                .on(
+                        REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID),
+                        REFUND_JOBS.SCOPE.eq(OUTFLOWS.SCOPE),
+                        REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                .where(OUTFLOWS.JOB_ID.isNotNull())
+                .and(REFUND_JOBS.ID.isNull().or(OUTFLOWS.BOOKED_AT.isNotNull().and(REFUND_JOBS.MOVED_MINOR.isNull())))
+                .fetch(row -> new BookDifference("outflows", "job " + row.value1(), 0, row.value2()));
     }
 
     private static List<BookDifference> refundsWithoutPayment(DSLContext sql) {
@@ -151,52 +166,5 @@ public final class BookAudit {
                         .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
                 .fetch(row ->
                         new BookDifference("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));
-    }
-
-    /** Succeeded refunds whose booking is missing or has another amount. */
-    private static List<BookDifference> successesWithoutRow(DSLContext sql) {
-        Field<Long> booked = DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, DSL.inline(0L));
-        Field<Long> moved = DSL.coalesce(confirmed(), REFUND_JOBS.AMOUNT_MINOR);
-        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, moved, booked)
-                .from(REFUND_JOBS)
-                .leftJoin(PAYMENT_REFUNDS)
-                .on(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID))
-                .where(REFUND_JOBS.STATE.in(BOOKED))
-                .and(booked.ne(moved))
-                .fetch(row -> ofRefund(row.value1() + "/" + row.value2(), row.value3(), row.value4()));
-    }
-
-    /** The amount that an operator confirmed; null if none was given. */
-    private static Field<Long> confirmed() {
-        return DSL.field(DSL.select(REVIEW_RESOLUTIONS.MOVED_MINOR)
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.CONFIRM_SUCCEEDED.word()))
-                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
-    }
-
-    /** Bookings whose refund is missing or did not succeed. */
-    private static List<BookDifference> rowsWithoutSuccess(DSLContext sql) {
-        return sql.select(
-                        PAYMENT_REFUNDS.JOB_ID,
-                        REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
-                        PAYMENT_REFUNDS.AMOUNT_MINOR)
-                .from(PAYMENT_REFUNDS)
-                .leftJoin(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID))
-                .where(REFUND_JOBS.ID.isNull().or(REFUND_JOBS.STATE.notIn(BOOKED)))
-                .fetch(row -> ofRefund(
-                        row.value2() == null ? "job " + row.value1() : row.value2() + "/" + row.value3(),
-                        0,
-                        row.value4()));
-    }
-
-    private static BookDifference ofRefund(String name, long recomputed, long stored) {
-        return new BookDifference("payment_refunds", "refund " + name, recomputed, stored);
-    }
-
-    private static Field<BigDecimal> orZero(Select<Record1<BigDecimal>> sum) {
-        return DSL.coalesce(DSL.field(sum), DSL.inline(BigDecimal.ZERO));
     }
 }

@@ -2,7 +2,6 @@ package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
@@ -64,11 +63,6 @@ public final class OverdueRefunds {
      */
     public List<Overdue> overdue(int limit, Duration after) {
         return mark(sql -> overdueIds(sql, limit, after));
-    }
-
-    /** As {@link #overdue}, for closed refunds that evidence has contradicted for longer than {@code after} and that can be claimed. */
-    public List<Overdue> contradicted(int limit, Duration after) {
-        return mark(sql -> unreadIds(sql, limit, after));
     }
 
     /** Lifts at most {@code limit} holds whose cause is gone, and returns those refunds as {@link #overdue} does. */
@@ -166,21 +160,6 @@ public final class OverdueRefunds {
                 .from(REFUND_JOBS)
                 .where(which)
                 .orderBy(since, REFUND_JOBS.ID)
-                .limit(limit)
-                .fetch(REFUND_JOBS.ID);
-    }
-
-    private static List<Long> unreadIds(DSLContext sql, int limit, Duration after) {
-        return sql.selectDistinct(REFUND_JOBS.ID, REFUND_JOBS.SWEPT_AT)
-                .from(UNREAD_EVIDENCE)
-                .join(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(UNREAD_EVIDENCE.JOB_ID))
-                .where(UNREAD_EVIDENCE.SINCE.le(DatabaseClock.in(after.negated())))
-                .and(REFUND_JOBS.CLOSED_AT.isNotNull())
-                .and(DSL.coalesce(REFUND_JOBS.LEASE_UNTIL, REFUND_JOBS.NEXT_RUN_AT)
-                        .le(DatabaseClock.NOW))
-                .and(isUnswept(after))
-                .orderBy(REFUND_JOBS.SWEPT_AT, REFUND_JOBS.ID)
                 .limit(limit)
                 .fetch(REFUND_JOBS.ID);
     }

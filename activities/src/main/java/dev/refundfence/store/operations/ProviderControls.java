@@ -1,23 +1,27 @@
 package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
-import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
 
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores each provider's pause and rate limit. Every claim and begin-call reads the pause, so it stops each send that
- * has not begun. Every change is recorded. Thread-safe.
+ * has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public final class ProviderControls {
 
@@ -35,7 +39,7 @@ public final class ProviderControls {
      * @param pauseReason free text; null unless sends are paused
      * @param callsPerSecond the rate limit set by an operator; null if the configured one applies
      * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
-     * @param changedAt when that was; null if never changed
+     * @param changedAt when that was, which is the version that a resume names; null if never changed
      */
     public record ProviderControl(
             String provider,
@@ -50,14 +54,33 @@ public final class ProviderControls {
             return new ProviderControl(provider, false, null, null, null, null);
         }
 
+        /** Whether a resume by someone who saw this {@code changedAt} would lift a pause that they have not seen. */
+        public boolean hasUnseenPause(@Nullable Instant seen) {
+            return sendsPaused && !Objects.equals(seen, changedAt);
+        }
+
         /**
          * A change of the controls.
          *
          * @param sendsPaused null leaves it unchanged
          * @param callsPerSecond more than zero; null leaves it unchanged
+         * @param seen the {@code changedAt} that the operator saw; only a resume needs it
          */
         public record Change(
-                @Nullable Boolean sendsPaused, @Nullable Double callsPerSecond) {}
+                @Nullable Boolean sendsPaused,
+                @Nullable Double callsPerSecond,
+                @Nullable Instant seen) {
+
+            public static final Change PAUSE = new Change(true, null, null);
+
+            public static Change resume(@Nullable Instant seen) {
+                return new Change(false, null, seen);
+            }
+
+            public static Change rateLimit(double callsPerSecond) {
+                return new Change(null, callsPerSecond, null);
+            }
+        }
 
         /**
          * Who makes a change and why, for the audit log.
@@ -73,14 +96,42 @@ public final class ProviderControls {
         return transactions.read(sql -> read(sql, provider));
     }
 
-    /** Applies the change and returns the new controls. */
-    public ProviderControl change(String provider, Change change, By by) {
-        return transactions.write(sql -> change(sql, provider, change, by));
+    /**
+     * Applies the change and returns the new controls. Resuming sends that are not paused does nothing.
+     *
+     * @return null, and nothing is changed, for a resume that would lift another pause than the one that was seen
+     */
+    public @Nullable ProviderControl change(String provider, Change change, By by) {
+        return transactions
+                .write(sql -> Optional.ofNullable(change(sql, provider, change, by)))
+                .orElse(null);
     }
 
-    static ProviderControl change(DSLContext sql, String provider, Change change, By by) {
+    static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, By by) {
         ProviderControlsRecord row = lock(sql, provider, by);
-        return apply(sql, row, change, by);
+        boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
+        if (resumes && toControl(row).hasUnseenPause(change.seen())) {
+            return null;
+        }
+        if (Boolean.TRUE.equals(change.sendsPaused())) {
+            record(sql, Kind.PAUSE, provider, by);
+            setPaused(sql, row, true, by);
+        } else if (resumes && row.getSendsPaused()) {
+            // The application's own pauses have no other entry in the audit log.
+            record(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
+            setPaused(sql, row, false, by);
+        }
+        if (change.callsPerSecond() != null) {
+            BigDecimal rate = BigDecimal.valueOf(change.callsPerSecond());
+            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " calls a second";
+            record(sql, Kind.SET_RATE_LIMIT, detail, by);
+            row.setCallsPerSecond(rate);
+        }
+        return save(sql, row);
+    }
+
+    private static void record(DSLContext sql, Kind kind, String detail, By by) {
+        OperatorActions.record(sql, new Action(by.who(), kind, null, detail, by.why()));
     }
 
     /**
@@ -98,7 +149,8 @@ public final class ProviderControls {
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
-        apply(sql, row, new Change(true, null), by);
+        setPaused(sql, row, true, by);
+        save(sql, row);
         return TransactionResult.commit(true);
     }
 
@@ -116,16 +168,14 @@ public final class ProviderControls {
                 .fetchSingle();
     }
 
-    private static ProviderControl apply(DSLContext sql, ProviderControlsRecord row, Change change, By by) {
-        if (change.sendsPaused() != null) {
-            row.setSendsPaused(change.sendsPaused());
-            row.setPauseReason(change.sendsPaused() ? by.why() : null);
-            row.setChangedBy(by.who());
-            row.setChangedAt(DatabaseClock.read(sql));
-        }
-        if (change.callsPerSecond() != null) {
-            row.setCallsPerSecond(BigDecimal.valueOf(change.callsPerSecond()));
-        }
+    private static void setPaused(DSLContext sql, ProviderControlsRecord row, boolean paused, By by) {
+        row.setSendsPaused(paused);
+        row.setPauseReason(paused ? by.why() : null);
+        row.setChangedBy(by.who());
+        row.setChangedAt(DatabaseClock.read(sql));
+    }
+
+    private static ProviderControl save(DSLContext sql, ProviderControlsRecord row) {
         sql.update(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.SENDS_PAUSED, row.getSendsPaused())
                 .set(PROVIDER_CONTROLS.PAUSE_REASON, row.getPauseReason())
@@ -133,14 +183,6 @@ public final class ProviderControls {
                 .set(PROVIDER_CONTROLS.CHANGED_BY, row.getChangedBy())
                 .set(PROVIDER_CONTROLS.CHANGED_AT, row.getChangedAt())
                 .where(PROVIDER_CONTROLS.PROVIDER.eq(row.getProvider()))
-                .execute();
-        sql.insertInto(PROVIDER_CONTROL_CHANGES)
-                .set(PROVIDER_CONTROL_CHANGES.PROVIDER, row.getProvider())
-                .set(PROVIDER_CONTROL_CHANGES.SENDS_PAUSED, row.getSendsPaused())
-                .set(PROVIDER_CONTROL_CHANGES.CALLS_PER_SECOND, row.getCallsPerSecond())
-                .set(PROVIDER_CONTROL_CHANGES.CHANGED_BY, by.who())
-                .set(PROVIDER_CONTROL_CHANGES.REASON, by.why())
-                .set(PROVIDER_CONTROL_CHANGES.AT, DatabaseClock.NOW)
                 .execute();
         return read(sql, row.getProvider());
     }

@@ -137,14 +137,14 @@ public final class ServerIdentity {
         // Refunds that became ready after the pages were read.
         int turned = LostCommits.lookUpBeforeSending(sql, DSL.noCondition());
         LostCommits.markClaimedSendsBegun(sql);
-        sql.select(PROVIDER_CONTROLS.PROVIDER)
+        sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
                 .from(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
                 // An operator's pause stays, whatever its words.
                 .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
                 .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(StopReason.DATABASE_CHANGED.word()))
-                .fetch(PROVIDER_CONTROLS.PROVIDER)
-                .forEach(provider -> ProviderControls.change(sql, provider, new Change(false, null), by));
+                .fetch()
+                .forEach(pause -> ProviderControls.change(sql, pause.value1(), Change.resume(pause.value2()), by));
         sql.update(DATABASE_IDENTITY)
                 .set(DATABASE_IDENTITY.SERVER_UUID, name(sql))
                 .set(DATABASE_IDENTITY.NOTED_AT, DatabaseClock.NOW)

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.refund.Money;
-import dev.refundfence.schema.tables.records.OutsideMoneyRecord;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
 import java.time.Instant;
@@ -24,21 +25,21 @@ public final class RefundEvent {
         insert(sql, row.getId(), type, payload(row, moved), row.getUpdatedAt());
     }
 
-    /** For outside money. Its events are kept in order like a refund's, under the negative of its id. */
-    public static void publish(DSLContext sql, String type, String provider, OutsideMoneyRecord row) {
+    /** For an outflow that no refund accounts for. Its events are kept in order like a refund's, under the negative of its id. */
+    public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
         money.put("scope", row.getScope());
         money.put("payment_id", row.getPaymentId());
-        money.put("provider", provider);
+        money.put("provider", row.getProvider());
         money.put("kind", row.getKind());
         money.put("reference", row.getReference());
-        money.put("state", row.getState());
+        money.put("state", state.word());
         money.put("amount_minor", row.getAmountMinor());
         money.put("currency", row.getCurrency());
         money.put("source", row.getSource());
-        money.put("created_at", text(row.getCreatedAt()));
-        money.put("updated_at", text(row.getUpdatedAt()));
-        insert(sql, -row.getId(), type, money.removeIf(JsonNode::isNull).toString(), row.getUpdatedAt());
+        money.put("created_at", text(row.getCountedAt()));
+        money.put("updated_at", text(now));
+        insert(sql, -row.getId(), type, money.removeIf(JsonNode::isNull).toString(), now);
     }
 
     private static void insert(DSLContext sql, long jobId, String type, String payload, Instant at) {

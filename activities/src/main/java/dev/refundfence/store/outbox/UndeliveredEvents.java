@@ -1,12 +1,9 @@
 package dev.refundfence.store.outbox;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
@@ -86,7 +83,7 @@ public final class UndeliveredEvents {
                     .forUpdate()
                     .fetch(OUTBOX_EVENTS.ID);
             // The event's row keeps only the last redrive, and is deleted in time.
-            sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY, OUTBOX_EVENTS.TYPE, OUTBOX_EVENTS.EVENT_ID)
+            sql.select(REFUND_JOBS, OUTBOX_EVENTS.TYPE, OUTBOX_EVENTS.EVENT_ID)
                     .from(OUTBOX_EVENTS)
                     .join(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
@@ -94,8 +91,8 @@ public final class UndeliveredEvents {
                     .fetch(event -> new Action(
                             operator,
                             OperatorActions.Kind.REDRIVE,
-                            new RefundKey(new Scope(event.value1()), new OperationKey(event.value2())),
-                            event.value3() + " " + event.value4(),
+                            OperatorActions.About.refund(event.value1()),
+                            event.value2() + " " + event.value3(),
                             reason))
                     .forEach(action -> OperatorActions.record(sql, action));
             return makeDue(sql, dead, operator, reason);
@@ -124,8 +121,8 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.ID,
                         OUTBOX_EVENTS.EVENT_ID,
                         OUTBOX_EVENTS.TYPE,
-                        DSL.coalesce(REFUND_JOBS.SCOPE, OUTSIDE_MONEY.SCOPE),
-                        DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTSIDE_MONEY.REFERENCE),
+                        DSL.coalesce(REFUND_JOBS.SCOPE, OUTFLOWS.SCOPE),
+                        DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE),
                         OUTBOX_EVENTS.CREATED_AT,
                         OUTBOX_EVENTS.TRIES,
                         OUTBOX_EVENTS.LAST_ERROR,
@@ -135,8 +132,8 @@ public final class UndeliveredEvents {
                         OUTBOX_EVENTS.REDRIVEN_AT,
                         OUTBOX_EVENTS.REDRIVE_REASON)
                 .from(OUTBOX_EVENTS)
-                .leftJoin(OUTSIDE_MONEY)
-                .on(OUTSIDE_MONEY.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))
+                .leftJoin(OUTFLOWS)
+                .on(OUTFLOWS.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
                 .where(since.isNotNull())

@@ -1,19 +1,19 @@
 package dev.refundfence.store.payment;
 
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
+import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import java.util.Collection;
 import java.util.List;
@@ -28,17 +28,28 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a payment's reserved, refunded and outside amounts. Accepting a refund reserves its amount. Only two things free it:
- * {@link #book} when the refund succeeds, and {@link #release} when it fails or is cancelled. An unknown outcome or a
- * review keeps it reserved.
+ * Keeps a payment's sums and cases. {@link PaymentBooks} defines them, and {@link #recount} stores them. The usual refund needs no
+ * recount: each of its changes to the balance is one conditional UPDATE with the same result.
  *
- * <p>Each change of the balance is one conditional UPDATE in the transaction of the refund's transition. The lock order
- * is job, attempt, payment.
+ * <p>All methods run in the transaction of the change. The lock order is refund, attempt, outflow, payment.
  */
 public final class Balances {
 
-    /** How much a row of {@code payment_refunds} takes from the balance, in the payment's currency. */
-    public static final Field<Long> COUNTED = DSL.coalesce(PAYMENT_REFUNDS.COUNTED_MINOR, PAYMENT_REFUNDS.AMOUNT_MINOR);
+    private static final List<Field<?>> REFUND_COLUMNS = List.of(
+            REFUND_JOBS.ID,
+            REFUND_JOBS.PAYMENT_ID,
+            REFUND_JOBS.OPERATION_KEY,
+            REFUND_JOBS.AMOUNT_MINOR,
+            REFUND_JOBS.CURRENCY,
+            REFUND_JOBS.CREATED_AT,
+            REFUND_JOBS.STATE,
+            REFUND_JOBS.FIRST_SENT_AT,
+            REFUND_JOBS.REFUSED,
+            REFUND_JOBS.ENDED_UNPAID,
+            REFUND_JOBS.FAILURE_CODE,
+            REFUND_JOBS.PROVIDER_REFUND_ID,
+            REFUND_JOBS.MOVED_MINOR,
+            REFUND_JOBS.MOVED_CURRENCY);
 
     private Balances() {}
 
@@ -57,7 +68,7 @@ public final class Balances {
      * Reads the payment without a lock, so decide only on its immutable columns. Null if this caller has no such
      * payment.
      */
-    static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
+    public static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
 
@@ -79,10 +90,7 @@ public final class Balances {
             return;
         }
         // The reason is read under the payment's lock. By then another refund may have freed its amount.
-        PaymentsRecord payment = sql.selectFrom(PAYMENTS)
-                .where(is(job.getScope(), job.getPaymentId()))
-                .forUpdate()
-                .fetchSingle();
+        PaymentsRecord payment = lock(sql, job.getScope(), job.getPaymentId());
         if (payment.getDisputed()) {
             throw new NotReservedException(RefusalCode.PAYMENT_DISPUTED);
         }
@@ -93,32 +101,30 @@ public final class Balances {
         }
     }
 
-    /** Why an amount that does not fit is refused: for good only if it would not fit even without what is {@link #undecided}. */
+    /** Why an amount that does not fit is refused: for good only if it would not fit even without reported outflows and what is {@link #undecided}. */
     public static RefusalCode refusal(PaymentsRecord payment, long undecidedMinor, long amountMinor) {
-        long taken = payment.getReservedMinor() + payment.getRefundedMinor() + payment.getOutsideMinor();
+        long taken = payment.getReservedMinor()
+                + payment.getRefundedMinor()
+                + payment.getOutsideMinor()
+                - payment.getReportedMinor();
         return taken - undecidedMinor + amountMinor <= payment.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
-    /**
-     * The minor units that lower these payments' balances on one person's or one message's word alone: refunds among {@code jobs} that
-     * await an approval, and outside refunds that no look-up has confirmed. By payment id; payments without any are missing.
-     */
+    /** The minor units that refunds among {@code jobs} reserve while they await an approval. By payment id; payments without any are missing. */
     public static Map<String, Long> undecided(
             DSLContext sql, String scope, Collection<String> paymentIds, Condition jobs) {
-        var unapproved = DSL.select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.AMOUNT_MINOR)
+        return sql
+                .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.AMOUNT_MINOR)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(paymentIds), jobs)
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
                 .and(REFUND_JOBS.CLOSED_AT.isNull())
                 // A rejection closes the refund, so a decision about an open one is an approval.
-                .andNotExists(DSL.selectOne().from(REFUND_APPROVALS).where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)));
-        var unconfirmed = DSL.select(OUTSIDE_MONEY.PAYMENT_ID, OUTSIDE_MONEY.COUNTED_MINOR)
-                .from(OUTSIDE_MONEY)
-                .where(OUTSIDE_MONEY.SCOPE.eq(scope), OUTSIDE_MONEY.PAYMENT_ID.in(paymentIds))
-                .and(OUTSIDE_MONEY.STATE.in(OutsideMoney.State.REPORTED.word(), OutsideMoney.State.UNCONFIRMED.word()));
-        return sql.fetch(unapproved.unionAll(unconfirmed)).stream()
+                .andNotExists(DSL.selectOne().from(REFUND_APPROVALS).where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
+                .fetch()
+                .stream()
                 .collect(Collectors.toMap(Record2::value1, Record2::value2, Long::sum));
     }
 
@@ -148,111 +154,110 @@ public final class Balances {
     }
 
     /**
-     * Books and returns the amount that moved, and frees {@code reserved} minor units. Anything above the captured
-     * amount becomes the payment's excess.
+     * Frees the reservation of a refund that has closed, and books {@code refundedMinor}. Only for a refund without other outflows.
+     * Returns false and changes nothing if the payment needs a {@link #recount} instead.
      */
-    public static Money book(DSLContext sql, RefundJobsRecord job, Money moved, long reserved) {
-        // No exchange rate is known, so money of another currency counts as what was ordered.
-        boolean foreign = !moved.currency().equals(job.getCurrency());
-        long counted = foreign ? job.getAmountMinor() : moved.minor();
-        PlainSql.execute(
-                sql,
-                "INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, "
-                        + "counted_minor, provider_refund_id, completed_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-                job.getId(),
-                job.getScope(),
-                job.getPaymentId(),
-                moved.minor(),
-                moved.currency(),
-                foreign ? job.getAmountMinor() : null,
-                job.getProviderRefundId(),
-                job.getUpdatedAt());
-        // One UPDATE is enough for the usual payment, which has no outside money.
-        // On any other, this refund may have been counted as an outside refund before its id was known.
-        if (!tryToShift(sql, job, reserved, counted, " AND outside_minor = 0")) {
-            shift(sql, job, reserved, counted);
-            OutsideMoney.adopt(sql, job);
-            OutsideMoney.reportIfExceeded(sql, job.getScope(), job.getPaymentId());
-        }
-        return moved;
-    }
-
-    /** The amount booked for that refund, even if it was returned later; null if none. */
-    public static Field<Long> booked(Field<Long> jobId) {
-        return DSL.field(
-                DSL.select(PAYMENT_REFUNDS.AMOUNT_MINOR).from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(jobId)));
-    }
-
-    /** The booked currency; null unless it differs from the ordered one. */
-    public static Field<String> otherCurrency(Field<Long> jobId) {
-        return DSL.field(DSL.select(PAYMENT_REFUNDS.CURRENCY)
-                .from(PAYMENT_REFUNDS)
-                .where(PAYMENT_REFUNDS.JOB_ID.eq(jobId))
-                .and(PAYMENT_REFUNDS.COUNTED_MINOR.isNotNull()));
-    }
-
-    /** Frees the reserved amount. Only on proof that no money moved. */
-    public static void release(DSLContext sql, RefundJobsRecord job) {
-        shift(sql, job, job.getAmountMinor(), 0);
-    }
-
-    /** Records that a booked refund was returned, which makes its amount refundable again. Returns that amount. */
-    public static Money reopen(DSLContext sql, RefundJobsRecord job) {
-        int rows = sql.update(PAYMENT_REFUNDS)
-                .set(PAYMENT_REFUNDS.RETURNED_AT, DatabaseClock.NOW)
-                .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
-                .and(PAYMENT_REFUNDS.RETURNED_AT.isNull())
-                .execute();
-        if (rows != 1) {
-            throw new IllegalStateException("the booking of refund " + key(job) + " is missing: run ./refunds verify");
-        }
-        var booked = sql.select(COUNTED, PAYMENT_REFUNDS.AMOUNT_MINOR, PAYMENT_REFUNDS.CURRENCY)
-                .from(PAYMENT_REFUNDS)
-                .where(PAYMENT_REFUNDS.JOB_ID.eq(job.getId()))
-                .fetchSingle();
-        shift(sql, job, 0, -booked.value1());
-        return new Money(booked.value2(), booked.value3());
-    }
-
-    // The excess (reserved, refunded and outside money above captured) is recomputed on every change.
-    // If it stayed after a release, the payment would offer room that it does not have.
-    // It is assigned first, because MySQL evaluates assignments from left to right and it needs the old sums.
-    private static void shift(DSLContext sql, RefundJobsRecord job, long released, long refunded) {
-        if (!tryToShift(sql, job, released, refunded, "")) {
-            throw new IllegalStateException("the reservation of refund " + key(job) + " is missing on payment "
-                    + job.getPaymentId() + ": run ./refunds verify");
-        }
-    }
-
-    private static boolean tryToShift(DSLContext sql, RefundJobsRecord job, long released, long refunded, String also) {
+    public static boolean tryToSettle(DSLContext sql, RefundJobsRecord job, long refundedMinor) {
         int rows = PlainSql.execute(
                 sql,
-                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + outside_minor + ? - "
-                        + "captured_minor), reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? "
-                        + "WHERE scope = ? AND payment_id = ? AND reserved_minor >= ? AND refunded_minor >= ?" + also,
-                refunded - released,
-                released,
-                refunded,
+                "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ? WHERE scope = ?"
+                        + " AND payment_id = ? AND reserved_minor >= ? AND irregular_outflows = 0 AND excess_minor = 0",
+                job.getAmountMinor(),
+                refundedMinor,
                 job.getScope(),
                 job.getPaymentId(),
-                released,
-                -refunded);
+                job.getAmountMinor());
         return rows == 1;
     }
 
-    /** Adds {@code minor}, which may be negative, to the outside money of a payment that is locked. */
-    static void shiftOutside(DSLContext sql, String scope, String paymentId, long minor) {
-        PlainSql.execute(
-                sql,
-                "UPDATE payments SET excess_minor = GREATEST(0, reserved_minor + refunded_minor + outside_minor + ? - "
-                        + "captured_minor), outside_minor = outside_minor + ? WHERE scope = ? AND payment_id = ?",
-                minor,
-                minor,
-                scope,
-                paymentId);
+    /** Locks a payment that exists. */
+    public static PaymentsRecord lock(DSLContext sql, String scope, String paymentId) {
+        return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).forUpdate().fetchSingle();
     }
 
-    private static RefundKey key(RefundJobsRecord job) {
-        return new RefundKey(new Scope(job.getScope()), new OperationKey(job.getOperationKey()));
+    /**
+     * Stores the payment's sums and cases. A concurrent change that this does not see is followed by its own recount or
+     * conditional UPDATE, which waits for the payment's lock.
+     */
+    public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
+        PaymentsRecord payment = lock(sql, scope, paymentId);
+        PaymentBooks books = books(sql, payment);
+        set(payment, books.sums());
+        payment.update();
+        Cases.store(sql, payment, books.cases());
+        return books;
+    }
+
+    /** Sets the columns of the balance, without writing them. */
+    public static void set(PaymentsRecord payment, PaymentBooks.Sums sums) {
+        payment.setReservedMinor(sums.reserved());
+        payment.setRefundedMinor(sums.refunded());
+        payment.setOutsideMinor(sums.outside());
+        payment.setReportedMinor(sums.reported());
+        payment.setIrregularOutflows(sums.irregular());
+        payment.setExcessMinor(
+                Math.max(0, sums.reserved() + sums.refunded() + sums.outside() - payment.getCapturedMinor()));
+    }
+
+    /** Reads the payment's books. They are consistent if the payment is locked. */
+    public static PaymentBooks books(DSLContext sql, PaymentsRecord payment) {
+        return Objects.requireNonNull(
+                books(sql, payment.getScope(), List.of(payment)).get(payment.getPaymentId()));
+    }
+
+    /** Reads the books of several payments of one caller, by payment id. */
+    public static Map<String, PaymentBooks> books(DSLContext sql, String scope, List<PaymentsRecord> payments) {
+        List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
+        // Outflows first: without the lock, each must still find the refund that it pays.
+        Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(OUTFLOWS.SCOPE.eq(scope), OUTFLOWS.PAYMENT_ID.in(ids))
+                .orderBy(OUTFLOWS.ID)
+                .fetchGroups(OUTFLOWS.PAYMENT_ID, Outflows::of);
+        Map<String, List<PaymentBooks.Refund>> refunds = sql.select(REFUND_COLUMNS)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(ids))
+                .orderBy(REFUND_JOBS.ID)
+                .fetchGroups(REFUND_JOBS.PAYMENT_ID, row -> refund(row.into(REFUND_JOBS)));
+        Map<String, List<PaymentBooks.Answer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
+                .where(SUSPECT_ANSWERS.SCOPE.eq(scope), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
+                .fetchGroups(
+                        SUSPECT_ANSWERS.PAYMENT_ID,
+                        row -> new PaymentBooks.Answer(
+                                row.getJobId(), row.getOutflowId(), row.getLaterJobId(), row.getPaid(), row.getAt()));
+        return payments.stream()
+                .collect(Collectors.toMap(
+                        PaymentsRecord::getPaymentId,
+                        payment -> new PaymentBooks(
+                                new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                                refunds.getOrDefault(payment.getPaymentId(), List.of()),
+                                outflows.getOrDefault(payment.getPaymentId(), List.of()),
+                                answers.getOrDefault(payment.getPaymentId(), List.of()))));
+    }
+
+    /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */
+    public static @Nullable Money moved(RefundJobsRecord job) {
+        return job.getMovedMinor() == null
+                ? null
+                : new Money(job.getMovedMinor(), Objects.requireNonNullElse(job.getMovedCurrency(), job.getCurrency()));
+    }
+
+    private static PaymentBooks.Refund refund(RefundJobsRecord row) {
+        RefundState state = RefundState.of(row.getState());
+        return new PaymentBooks.Refund(
+                row.getId(),
+                row.getOperationKey(),
+                row.getAmountMinor(),
+                row.getCreatedAt(),
+                state,
+                row.getFirstSentAt() != null,
+                row.getRefused(),
+                row.getEndedUnpaid(),
+                Cause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode()),
+                state == RefundState.SUCCEEDED
+                        ? new PaymentBooks.Booking(
+                                row.getProviderRefundId(),
+                                Objects.requireNonNullElse(
+                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())))
+                        : null);
     }
 }

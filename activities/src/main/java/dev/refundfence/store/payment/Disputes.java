@@ -1,11 +1,14 @@
 package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Dispute.Status;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -13,17 +16,18 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a payment in line with its provider's reports of disputes, in whatever order they and the payment arrive. An open
- * dispute sets {@code payments.disputed}; a lost one is booked as money that is gone.
+ * dispute sets {@code payments.disputed}; a lost one is an outflow.
  */
 public final class Disputes {
     // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
@@ -87,41 +91,40 @@ public final class Disputes {
         List<DisputeReportsRecord> disputes =
                 reports.stream().map(Disputes::deciding).toList();
         boolean open = disputes.stream().anyMatch(dispute -> is(dispute, Status.OPEN));
-        Instant lostAt = disputes.stream()
-                .filter(dispute -> is(dispute, Status.LOST))
-                .map(DisputeReportsRecord::getReceivedAt)
-                .max(Comparator.naturalOrder())
-                .orElse(null);
         sql.update(PAYMENTS)
                 .set(PAYMENTS.DISPUTED, open || (payment.getDisputed() && !mayClear))
-                .set(PAYMENTS.DISPUTE_LOST_AT, lostAt)
                 .where(Balances.is(payment.getScope(), payment.getPaymentId()))
                 .execute();
     }
 
-    /** Books or reverses the loss of one dispute, as its reports say. */
+    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. */
     private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
-        DisputeReportsRecord lost = find(reports, Status.LOST);
-        if (lost == null) {
+        DisputeReportsRecord deciding = deciding(reports);
+        boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
+        String reference = ofCaller
+                ? deciding.getDisputeId() + "@" + payment.getScope() + "/" + payment.getPaymentId()
+                : deciding.getDisputeId();
+        Condition itsOutflow =
+                Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
+        if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return;
         }
-        OutsideMoney.State state =
-                is(deciding(reports), Status.LOST) ? OutsideMoney.State.BOOKED : OutsideMoney.State.REVERSED;
-        // A bank may take more than was captured, after a change of the exchange rate. The limit keeps sums in range.
-        Money amount = lost.getAmountMinor() == null
-                ? null
-                : new Money(Math.min(lost.getAmountMinor(), Money.MAX_MINOR), lost.getCurrency());
-        OutsideMoney.put(
-                sql,
-                payment.getScope(),
-                payment.getPaymentId(),
-                new OutsideMoney.Entry(
-                        OutsideMoney.Kind.DISPUTE,
-                        lost.getDisputeId(),
-                        state,
-                        amount,
-                        lost.getDisputeId().startsWith(OF_CALLER) ? "caller" : "event",
-                        null));
+        var origin = new Origin(
+                payment.getProvider(),
+                payment.getProviderAccount(),
+                ofCaller ? Outflow.Source.CALLER : Outflow.Source.EVENT,
+                Origin.Grade.CURRENT,
+                false);
+        Money amount =
+                deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
+        Status status = Status.valueOf(deciding.getStatus().toUpperCase(Locale.ROOT));
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
+        outflow.learn(
+                new ReportedRefund(reference, List.of(payment.getProviderPaymentId()), amount, status.ofMoney()),
+                origin,
+                null);
+        outflow.save();
+        outflow.recount();
     }
 
     /** The reports of each of the payment's disputes, by its id. */

@@ -4,6 +4,8 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -31,7 +33,7 @@ public final class Payments {
      * @param payment what was captured
      * @param reservedMinor reserved for open refunds
      * @param refundedMinor refunded and not returned
-     * @param outsideMinor gone other than by our refunds; see {@link OutsideMoney}
+     * @param outsideMinor all other outflows that count; see {@link PaymentBooks#sums}
      * @param excessMinor by how much the sum of these three exceeds the captured amount
      * @param disputed if true, the payment accepts no refund
      */
@@ -128,9 +130,21 @@ public final class Payments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** The payment's newest outside money, at most {@code limit} entries; empty if this caller has no such payment. */
-    public List<OutsideMoney.StoredEntry> outsideMoney(Scope scope, String paymentId, int limit) {
-        return transactions.read(sql -> OutsideMoney.list(sql, scope.value(), paymentId, limit));
+    /** The payment's newest outflows that none of its refunds accounts for, at most {@code limit}; empty if this caller has no such payment. */
+    public List<PaymentBooks.Entry> outsideMoney(Scope scope, String paymentId, int limit) {
+        return transactions.read(sql -> {
+            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
+            if (payment == null) {
+                return List.of();
+            }
+            PaymentBooks books = Balances.books(sql, payment);
+            return books.outflows().reversed().stream()
+                    .filter(outflow -> !books.isAccountedFor(outflow))
+                    .filter(outflow -> outflow.counts() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
+                    .limit(limit)
+                    .map(books::entry)
+                    .toList();
+        });
     }
 
     /**
@@ -150,7 +164,7 @@ public final class Payments {
     }
 
     /**
-     * Books a dispute that the caller reports as lost. It cannot be undone, and leaves the provider's reports alone.
+     * Books a dispute that the caller reports as lost. Only two operators can undo that. It leaves the provider's reports alone.
      * Idempotent by {@code disputeId}, whose first amount stays. Does nothing if this caller has no such payment.
      *
      * @param disputeId of the same form as an operation key
@@ -185,7 +199,7 @@ public final class Payments {
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
         Payment.At at = payment.at();
-        boolean changed = new ReportedRefunds(sql, at.provider(), at.account()).countOn(at.providerPaymentId());
+        boolean changed = Outflows.adopt(sql, at);
         changed |= Disputes.applyEarlier(sql, at);
         return new RegisterAnswer.Registered(
                 changed

@@ -1,19 +1,20 @@
 package dev.refundfence.store.query;
 
+import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
+
 import dev.refundfence.refund.Money;
+import dev.refundfence.schema.tables.records.OperatorActionsRecord;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that operators did, from all tables that record it, newest first. Thread-safe. */
+/** Everything that operators did, as {@link OperatorActions} has recorded it, newest first. Thread-safe. */
 public final class AuditLog {
-
-    private static final Comparator<Entry> NEWEST_FIRST =
-            Comparator.comparing(Entry::at).thenComparingLong(Entry::id).reversed();
 
     private final Transactions transactions;
 
@@ -26,8 +27,8 @@ public final class AuditLog {
      *
      * @param id unique in the log; it says nothing about the order
      * @param action a stable word, listed in docs/desk.md
-     * @param scope null unless it concerns one refund, as are {@code operationKey} and {@code amount}
-     * @param amount what the action books, or else what was ordered
+     * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by {@code paymentId}
+     * @param amount what the action books, or else what was ordered; null if it concerns no money
      * @param detail what was done, such as a resolution's word or a provider's name
      * @param reason the operator's own words, as is {@code evidence}
      */
@@ -38,6 +39,7 @@ public final class AuditLog {
             String action,
             @Nullable String scope,
             @Nullable String operationKey,
+            @Nullable String paymentId,
             @Nullable Money amount,
             @Nullable String detail,
             @Nullable String reason,
@@ -64,13 +66,33 @@ public final class AuditLog {
 
     /** At most {@code limit} entries. {@code after} is null for the first page. */
     public List<Entry> page(Filter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(sql -> {
-            List<Entry> entries = new ArrayList<>();
-            List<String> scopes = filter.operationKey() == null ? List.of() : SearchText.scopes(sql);
-            for (AuditSource source : AuditSource.ALL) {
-                entries.addAll(source.page(sql, filter, scopes, after, limit));
-            }
-            return entries.stream().sorted(NEWEST_FIRST).limit(limit).toList();
-        });
+        Field<Instant> at = OPERATOR_ACTIONS.AT;
+        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS)
+                .where(RefundSearch.within(at, filter.from(), filter.until()))
+                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
+                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
+                .and(RefundSearch.equalIfGiven(OPERATOR_ACTIONS.OPERATION_KEY, filter.operationKey()))
+                .and(
+                        after == null
+                                ? DSL.noCondition()
+                                : at.le(after.since()).and(at.lt(after.since()).or(OPERATOR_ACTIONS.ID.lt(after.id()))))
+                .orderBy(at.desc(), OPERATOR_ACTIONS.ID.desc())
+                .limit(limit)
+                .fetch(AuditLog::entry));
+    }
+
+    private static Entry entry(OperatorActionsRecord row) {
+        return new Entry(
+                row.getId(),
+                row.getAt(),
+                row.getOperator(),
+                row.getAction(),
+                row.getScope(),
+                row.getOperationKey(),
+                row.getPaymentId(),
+                row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
+                row.getDetail(),
+                row.getReason(),
+                row.getEvidence());
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.store.query;
 
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
@@ -33,7 +33,7 @@ sealed interface Candidates {
     int SCATTERED = 1_000;
 
     Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
-    Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), PAYMENT_REFUNDS.COMPLETED_AT.getDataType());
+    Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), OUTFLOWS.BOOKED_AT.getDataType());
 
     /**
      * One window.
@@ -159,13 +159,14 @@ sealed interface Candidates {
     /** The refunds that were booked in a period. */
     record ByBooking(@Nullable Instant from, @Nullable Instant until) implements Candidates {
 
-        private static final Field<Instant> BOOKED = PAYMENT_REFUNDS.COMPLETED_AT;
-        private static final Field<Long> JOB = PAYMENT_REFUNDS.JOB_ID;
-        private static final Table<?> INDEX = PAYMENT_REFUNDS.forceIndex("ix_payment_refunds_completed");
+        private static final Field<Instant> BOOKED = OUTFLOWS.BOOKED_AT;
+        private static final Field<Long> JOB = OUTFLOWS.JOB_ID;
+        private static final Table<?> INDEX = OUTFLOWS.forceIndex("ix_outflows_booked");
 
         @Override
         public Window window(DSLContext sql, @Nullable PageCursor after) {
-            Condition rest = RefundSearch.within(BOOKED, from, until)
+            Condition rest = BOOKED.isNotNull()
+                    .and(RefundSearch.within(BOOKED, from, until))
                     .and(
                             after == null
                                     ? DSL.noCondition()

@@ -1,20 +1,20 @@
 package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.payment.OutsideMoney;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads payments for operators. No decision is based on these reads. Thread-safe. */
@@ -30,15 +30,16 @@ public final class PaymentQueries {
     }
 
     /**
-     * A payment and all that lowers its balance, except our own refunds. The lists have the newest first.
+     * A payment, its disputes (the newest first) and the resolutions about it (the oldest first).
      *
-     * @param outsideMinor what each kind takes from the balance, in minor units; a kind without any may be missing
+     * @param outsideMinor what each kind of outflow that no refund accounts for takes from the balance, in minor units; a kind without
+     *     any is missing
      */
     public record Details(
             StoredPayment stored,
             Instant registeredAt,
             Map<String, Long> outsideMinor,
-            List<OutsideMoney.StoredEntry> outside,
+            List<RefundDetails.Resolved> resolutions,
             List<DisputeReport> disputes) {}
 
     /** {@code status}: open, won or lost. {@code amount} is null if the provider did not name it. */
@@ -54,19 +55,22 @@ public final class PaymentQueries {
                     : new Details(
                             StoredPayment.of(payment),
                             payment.getCreatedAt(),
-                            sql.select(OUTSIDE_MONEY.KIND, DSL.sum(OUTSIDE_MONEY.COUNTED_MINOR))
-                                    .from(OUTSIDE_MONEY)
-                                    .where(
-                                            OUTSIDE_MONEY.SCOPE.eq(scope),
-                                            OUTSIDE_MONEY.PAYMENT_ID.eq(paymentId),
-                                            OutsideMoney.COUNTS)
-                                    .groupBy(OUTSIDE_MONEY.KIND)
-                                    .fetchMap(
-                                            OUTSIDE_MONEY.KIND,
-                                            row -> row.value2().longValueExact()),
-                            OutsideMoney.list(sql, scope, paymentId, MOST_ROWS),
+                            outside(Balances.books(sql, payment)),
+                            RefundQueries.resolutions(
+                                    sql,
+                                    REVIEW_RESOLUTIONS
+                                            .SCOPE
+                                            .eq(scope)
+                                            .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(paymentId))
+                                            .and(REVIEW_RESOLUTIONS.JOB_ID.isNull())),
                             disputes(sql, payment));
         });
+    }
+
+    private static Map<String, Long> outside(PaymentBooks books) {
+        return books.outflows().stream()
+                .filter(outflow -> outflow.counts() && !books.isAccountedFor(outflow))
+                .collect(Collectors.toMap(outflow -> outflow.kind().word(), books::counted, Long::sum));
     }
 
     private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {

@@ -102,16 +102,18 @@ public record RefundDetails(
             @Nullable String reason,
             Instant at) {}
 
-    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. */
+    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}. {@code status}: waiting, applied, rejected or outdated. */
     public record Resolved(
             long id,
-            long attempt,
+            @Nullable Long attempt,
             String resolution,
+            String status,
             String effect,
             String evidence,
             String reason,
             @Nullable String providerRefundId,
             @Nullable Long movedMinor,
+            @Nullable Long outflow,
             String proposedBy,
             Instant proposedAt,
             @Nullable String approvedBy,

@@ -18,7 +18,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Reviews;
@@ -61,8 +60,8 @@ public final class RefundQueries {
                     REFUND_JOBS.PAYMENT_ID,
                     REFUND_JOBS.PROVIDER,
                     REFUND_JOBS.AMOUNT_MINOR,
-                    Balances.booked(REFUND_JOBS.ID),
-                    Balances.otherCurrency(REFUND_JOBS.ID),
+                    REFUND_JOBS.MOVED_MINOR,
+                    REFUND_JOBS.MOVED_CURRENCY,
                     REFUND_JOBS.CURRENCY,
                     REFUND_JOBS.STATE,
                     REFUND_JOBS.NEXT_ACTION,
@@ -234,7 +233,7 @@ public final class RefundQueries {
         var claims = claims(sql, jobId);
         var evidence = evidence(sql, jobId);
         var transitions = transitions(sql, jobId);
-        var resolutions = resolutions(sql, jobId);
+        var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
         // The row is read last. A page with an old state and the newest history would never be told that it is out of
         // date.
         return new RefundDetails(
@@ -309,25 +308,25 @@ public final class RefundQueries {
                 .fetch(Records.mapping(RefundDetails.Transition::new));
     }
 
-    private static List<RefundDetails.Resolved> resolutions(DSLContext sql, long jobId) {
+    static List<RefundDetails.Resolved> resolutions(DSLContext sql, Condition which) {
         return sql.select(
                         REVIEW_RESOLUTIONS.ID,
                         REVIEW_RESOLUTIONS.ATTEMPT,
                         REVIEW_RESOLUTIONS.RESOLUTION,
-                        Reviews.EFFECT,
+                        REVIEW_RESOLUTIONS.STATUS,
+                        REVIEW_RESOLUTIONS.EFFECT,
                         REVIEW_RESOLUTIONS.EVIDENCE,
                         REVIEW_RESOLUTIONS.REASON,
                         REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
                         REVIEW_RESOLUTIONS.MOVED_MINOR,
+                        REVIEW_RESOLUTIONS.OUTFLOW_ID,
                         REVIEW_RESOLUTIONS.PROPOSED_BY,
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
                         REVIEW_RESOLUTIONS.APPROVED_BY,
                         REVIEW_RESOLUTIONS.APPROVED_AT,
                         REVIEW_RESOLUTIONS.APPLIED_AT)
                 .from(REVIEW_RESOLUTIONS)
-                .join(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(jobId))
+                .where(which)
                 // The newest is the one to approve, so the limit must not drop it.
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(MAX_DETAIL_ROWS)

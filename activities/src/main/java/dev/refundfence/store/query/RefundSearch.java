@@ -1,6 +1,5 @@
 package dev.refundfence.store.query;
 
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
@@ -161,9 +160,9 @@ public final class RefundSearch {
                             equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
                             equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
                             equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
-                            filter.givenBack() ? PAYMENT_REFUNDS.JOB_ID.isNotNull() : DSL.noCondition(),
+                            filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull() : DSL.noCondition(),
                             within(
-                                    filter.givenBack() ? PAYMENT_REFUNDS.COMPLETED_AT : REFUND_JOBS.CREATED_AT,
+                                    filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                                     filter.from(),
                                     filter.until())));
         }
@@ -179,13 +178,13 @@ public final class RefundSearch {
         }
 
         List<Sum> sums(DSLContext sql, Window window) {
-            Field<String> currency =
-                    DSL.coalesce(PAYMENT_REFUNDS.CURRENCY, REFUND_JOBS.CURRENCY).as("moved_in");
+            Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
+                    .as("moved_in");
             return sql.select(
                             currency,
                             REFUND_JOBS.STATE,
                             DSL.count(),
-                            DSL.sum(DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
+                            DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
                     .hint("STRAIGHT_JOIN")
                     .from(rows(window))
                     .where(wanted)
@@ -199,11 +198,7 @@ public final class RefundSearch {
         }
 
         private static Table<?> rows(Window window) {
-            return window.table()
-                    .join(REFUND_JOBS.forceIndex("PRIMARY"))
-                    .on(REFUND_JOBS.ID.eq(Candidates.ID))
-                    .leftJoin(PAYMENT_REFUNDS.forceIndex("PRIMARY"))
-                    .on(PAYMENT_REFUNDS.JOB_ID.eq(Candidates.ID));
+            return window.table().join(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
         }
     }
 }

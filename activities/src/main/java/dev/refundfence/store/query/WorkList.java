@@ -8,7 +8,12 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.OtherRefunds;
 import dev.refundfence.store.review.Resolution;
@@ -18,23 +23,24 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.OrderField;
-import org.jooq.Record11;
+import org.jooq.Record12;
 import org.jooq.Records;
 import org.jooq.SelectJoinStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** The refunds that wait for a person: reviews, proposals, returns and holds. Thread-safe. */
+/** What waits for a person: reviews, cases, proposals, returns and holds. Thread-safe. */
 public final class WorkList {
 
     /** The cause of a review whose proposal waits for a second operator. */
-    public static final String PROPOSED = "proposed";
+    public static final String PROPOSED = Reviews.OpenReview.PROPOSED;
 
     /** The cause of a returned refund that nobody has dealt with. */
     public static final String RETURNED = "returned";
@@ -48,6 +54,7 @@ public final class WorkList {
     private static final Field<Long> ID = column(REFUND_JOBS.ID);
     private static final Field<String> SCOPE = column(REFUND_JOBS.SCOPE);
     private static final Field<String> KEY = column(REFUND_JOBS.OPERATION_KEY);
+    private static final Field<String> PAYMENT = column(REFUND_JOBS.PAYMENT_ID);
     private static final Field<String> PROVIDER = column(REFUND_JOBS.PROVIDER);
     private static final Field<Long> AMOUNT = column(REFUND_JOBS.AMOUNT_MINOR);
     private static final Field<String> CURRENCY = column(REFUND_JOBS.CURRENCY);
@@ -61,7 +68,7 @@ public final class WorkList {
     }
 
     /**
-     * One refund on the list.
+     * One refund or payment on the list. For a payment, {@code id} and {@code attempt} are zero and {@code operationKey} is null.
      *
      * @param since when the refund was last updated
      * @param reason why it is on the list, such as a review reason
@@ -71,7 +78,8 @@ public final class WorkList {
     public record Item(
             long id,
             String scope,
-            String operationKey,
+            @Nullable String operationKey,
+            String paymentId,
             String provider,
             long amountMinor,
             String currency,
@@ -120,26 +128,35 @@ public final class WorkList {
                 .orElse(null);
     }
 
-    /** The ids of those items that wait for the approval of what this operator proposed or asked for. */
-    public Set<Long> begunBy(String operator, List<Item> items) {
-        return transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.JOB_ID)
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.ID.in(items.stream()
-                        .flatMap(item -> Stream.ofNullable(item.proposal()))
-                        .toList()))
-                .and(REVIEW_RESOLUTIONS.PROPOSED_BY.eq(operator))
-                .union(DSL.select(REFUND_JOBS.ID)
-                        .from(REFUND_JOBS)
-                        .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
-                        .and(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
-                        .and(REFUND_JOBS.REQUESTED_BY.eq(operator)))
-                .fetchSet(REVIEW_RESOLUTIONS.JOB_ID));
+    /** Those items that wait for the approval of what this operator proposed or asked for. */
+    public Set<Item> begunBy(String operator, List<Item> items) {
+        return transactions.read(sql -> {
+            Set<Long> proposed = sql.select(REVIEW_RESOLUTIONS.ID)
+                    .from(REVIEW_RESOLUTIONS)
+                    .where(REVIEW_RESOLUTIONS.ID.in(items.stream()
+                            .flatMap(item -> Stream.ofNullable(item.proposal()))
+                            .toList()))
+                    .and(REVIEW_RESOLUTIONS.PROPOSED_BY.equalIgnoreCase(operator))
+                    .fetchSet(REVIEW_RESOLUTIONS.ID);
+            Set<Long> asked = sql.select(REFUND_JOBS.ID)
+                    .from(REFUND_JOBS)
+                    .where(REFUND_JOBS.ID.in(items.stream().map(Item::id).toList()))
+                    .and(REFUND_JOBS.HOLD.eq(Hold.APPROVAL.word()))
+                    .and(REFUND_JOBS.REQUESTED_BY.equalIgnoreCase(operator))
+                    .fetchSet(REFUND_JOBS.ID);
+            return items.stream()
+                    .filter(item -> proposed.contains(item.proposal()) || asked.contains(item.id()))
+                    .collect(Collectors.toSet());
+        });
     }
 
-    /** The ids of those items whose payment has {@link OtherRefunds}, or has lost money in another way. */
-    public Set<Long> withOtherMoney(Collection<Item> items) {
+    /**
+     * Those items whose payment has {@link OtherRefunds}, or has lost money in another way. A payment's own entry is
+     * always among them, because it is about such money.
+     */
+    public Set<Item> withOtherMoney(Collection<Item> items) {
         List<Long> ids = items.stream().map(Item::id).toList();
-        return transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+        Set<Long> refunds = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .straightJoin(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
@@ -148,11 +165,9 @@ public final class WorkList {
                         .gt(0L)
                         .or(REFUND_JOBS.ID.in(OtherRefunds.of(sql, ids).keySet())))
                 .fetchSet(REFUND_JOBS.ID));
-    }
-
-    /** The database's time, with which a refund's events can be compared. */
-    public Instant now() {
-        return transactions.read(DatabaseClock::read);
+        return items.stream()
+                .filter(item -> item.operationKey() == null || refunds.contains(item.id()))
+                .collect(Collectors.toSet());
     }
 
     /** The whole list, summed by cause and currency. */
@@ -166,23 +181,34 @@ public final class WorkList {
 
     /** Takes these returned refunds off the list, and changes nothing else. Skips other ids. Returns how many it took. */
     public int markHandled(List<Long> ids, String operator, String reason) {
-        return transactions.write(sql -> sql.insertInto(
-                        HANDLED_RETURNS,
-                        HANDLED_RETURNS.JOB_ID,
-                        HANDLED_RETURNS.HANDLED_BY,
-                        HANDLED_RETURNS.REASON,
-                        HANDLED_RETURNS.AT)
-                .select(DSL.select(REFUND_JOBS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
-                        .from(REFUND_JOBS)
-                        .where(REFUND_JOBS.ID.in(ids), isOpenReturn()))
-                .onDuplicateKeyIgnore()
-                .execute());
+        return transactions.write(sql -> {
+            List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
+                    .where(REFUND_JOBS.ID.in(ids), isOpenReturn())
+                    .orderBy(REFUND_JOBS.ID)
+                    .fetch();
+            int handled = 0;
+            for (RefundJobsRecord row : open) {
+                int inserted = sql.insertInto(HANDLED_RETURNS)
+                        .set(HANDLED_RETURNS.JOB_ID, row.getId())
+                        .set(HANDLED_RETURNS.HANDLED_BY, operator)
+                        .set(HANDLED_RETURNS.REASON, reason)
+                        .set(HANDLED_RETURNS.AT, DatabaseClock.NOW)
+                        .onDuplicateKeyIgnore()
+                        .execute();
+                if (inserted > 0) {
+                    OperatorActions.record(
+                            sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
+                    handled++;
+                }
+            }
+            return handled;
+        });
     }
 
     private static SelectJoinStep<
-                    Record11<Long, String, String, String, Long, String, Long, Instant, String, Long, String>>
+                    Record12<Long, String, String, String, String, Long, String, Long, Instant, String, Long, String>>
             items(DSLContext sql) {
-        return sql.select(ID, SCOPE, KEY, PROVIDER, AMOUNT, CURRENCY, ATTEMPT, SINCE, REASON, PROPOSAL, CAUSE)
+        return sql.select(ID, SCOPE, KEY, PAYMENT, PROVIDER, AMOUNT, CURRENCY, ATTEMPT, SINCE, REASON, PROPOSAL, CAUSE)
                 .from(table());
     }
 
@@ -191,6 +217,7 @@ public final class WorkList {
                         ID,
                         SCOPE,
                         KEY,
+                        PAYMENT,
                         PROVIDER,
                         AMOUNT,
                         CURRENCY,
@@ -209,12 +236,13 @@ public final class WorkList {
     }
 
     private static SelectJoinStep<
-                    Record11<Long, String, String, String, Long, String, Long, Instant, String, Long, String>>
+                    Record12<Long, String, String, String, String, Long, String, Long, Instant, String, Long, String>>
             refunds(Field<String> cause) {
         return DSL.select(
                         ID,
                         SCOPE,
                         KEY,
+                        PAYMENT,
                         PROVIDER,
                         AMOUNT,
                         CURRENCY,

@@ -7,9 +7,14 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Sha256;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
@@ -17,6 +22,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.payment.Balances;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,27 +30,24 @@ import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records operators' approvals and rejections of refunds that are not sent yet (docs/approvals.md). Roles are left to the
- * API, except that operators cannot approve what they asked for. Each decision is idempotent, also after a
+ * Records operators' approvals and rejections of refunds that are not sent yet (docs/approvals.md). Role and digest are checked here, under the payment's lock. Each decision is idempotent, also after a
  * {@link CommitUnknownException}. Thread-safe.
  */
 public final class Approvals {
     /** The decision, and the refund's {@code failure_code}, after a rejection. */
     public static final String REJECTED = "rejected";
 
+    private static final int HALF = 32;
+
     private final Transactions transactions;
     private final DailyLimits limits;
+    private final Staff staff;
 
-    /** Without daily limits. */
-    public Approvals(Transactions transactions) {
-        this(transactions, new DailyLimits(Map.of()));
-    }
-
-    public Approvals(Transactions transactions, DailyLimits limits) {
+    public Approvals(Transactions transactions, DailyLimits limits, Staff staff) {
+        this.staff = staff;
         this.limits = limits;
         this.transactions = transactions;
     }
@@ -56,7 +59,7 @@ public final class Approvals {
      * @param reason the free text of whoever asked; null if none
      * @param requestedBy the operator who asked; null if its caller did
      * @param since when it was accepted, by the database's clock
-     * @param digest covers what would be sent; a decision must repeat it
+     * @param digest covers what would be sent, and the other money of its payment; a decision must repeat it
      * @param outsideMinor what has left the payment other than by our refunds, which may be this very debt
      * @param otherRefunds of the same payment, which may be this very debt too
      */
@@ -91,7 +94,7 @@ public final class Approvals {
                     row.getReason(),
                     row.getRequestedBy(),
                     row.getCreatedAt(),
-                    Holds.digest(row, providerPaymentId),
+                    shownDigest(Holds.digest(row, providerPaymentId), outsideMinor, others),
                     outsideMinor,
                     others);
         }
@@ -109,10 +112,14 @@ public final class Approvals {
         ALREADY_APPLIED,
         /** There is no such refund. */
         NOT_FOUND,
-        /** The refund is not what the digest covers. */
+        /** The refund or the other money of its payment is not what the digest covers. */
         CHANGED,
         /** The refund needs no approval, has ended, or was decided the other way. */
         NOT_WAITING,
+        /** The operator lacks the role. */
+        ROLE_MISSING,
+        /** Whoever asked for it is no longer a reviewer, so that what a stolen account left behind is void. */
+        AUTHOR_REMOVED,
         /** The approver asked for this refund. */
         OWN_REQUEST,
         /** An operator asked for it, and it would take its caller over the daily limit. */
@@ -151,15 +158,10 @@ public final class Approvals {
         });
     }
 
-    /** The operator who asked for the refund; null if none did, or if what {@code digest} covers is decided already. */
-    public @Nullable String askerUnlessDecided(RefundKey key, String digest) {
-        return transactions.read(sql -> sql.select(REFUND_JOBS.REQUESTED_BY)
-                .from(REFUND_JOBS)
-                .where(Jobs.is(key))
-                .andNotExists(DSL.selectOne()
-                        .from(REFUND_APPROVALS)
-                        .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID), REFUND_APPROVALS.DIGEST.eq(digest)))
-                .fetchOne(REFUND_JOBS.REQUESTED_BY));
+    // The first half covers the order, which is all that a rejection or a repeated approval needs.
+    private static String shownDigest(String orderDigest, long outsideMinor, OtherRefunds others) {
+        return orderDigest.substring(0, HALF)
+                + Sha256.hex(outsideMinor + " " + others).substring(HALF);
     }
 
     /** A refund's decisions, the oldest first, in the caller's transaction. */
@@ -178,11 +180,25 @@ public final class Approvals {
 
     /** Allows the send that {@code digest} covers. The refund's workflow should be woken afterwards. */
     public Answer approve(RefundKey key, String digest, String operator) {
+        if (!staff.has(operator, Staff.Role.APPROVER)) {
+            return Answer.ROLE_MISSING;
+        }
         return decide(key, digest, Holds.APPROVED, refund -> {
             if (operator.equalsIgnoreCase(refund.row.getRequestedBy())) {
                 return Answer.OWN_REQUEST;
             }
-            insert(refund, new Decided(Holds.APPROVED, operator, null, digest, refund.now()));
+            RefundJobsRecord row = refund.row;
+            if (row.getRequestedBy() != null && !staff.has(row.getRequestedBy(), Staff.Role.REVIEWER)) {
+                return Answer.AUTHOR_REMOVED;
+            }
+            long outside = Balances.lock(refund.sql, row.getScope(), row.getPaymentId())
+                    .getOutsideMinor();
+            OtherRefunds others =
+                    OtherRefunds.of(refund.sql, List.of(row.getId())).getOrDefault(row.getId(), OtherRefunds.NONE);
+            if (!digest.equals(shownDigest(orderDigest(refund), outside, others))) {
+                return Answer.CHANGED;
+            }
+            insert(refund, new Decided(Holds.APPROVED, operator, null, orderDigest(refund), refund.now()));
             Holds.update(refund);
             boolean isOverLimit = refund.row.getRequestedBy() != null
                     && limits.count(refund.sql, Jobs.request(refund.row), refund.now()) != null;
@@ -192,11 +208,14 @@ public final class Approvals {
 
     /** Cancels the refund, which frees its amount. {@code reason}: at most 500 characters. */
     public Answer reject(RefundKey key, String digest, String reason, String operator) {
+        if (!staff.mayReject(operator)) {
+            return Answer.ROLE_MISSING;
+        }
         return decide(key, digest, REJECTED, refund -> {
             if (!Cancellations.isCancellable(refund)) {
                 return Answer.IN_PROGRESS;
             }
-            insert(refund, new Decided(REJECTED, operator, reason, digest, refund.now()));
+            insert(refund, new Decided(REJECTED, operator, reason, orderDigest(refund), refund.now()));
             refund.row.setFailureCode(REJECTED);
             Transitions.apply(refund, Cause.CANCELLED, operator, REJECTED + ": " + reason);
             return Answer.APPLIED;
@@ -217,15 +236,20 @@ public final class Approvals {
 
     private static @Nullable Answer refusal(LockedRefund refund, String digest, String decision) {
         RefundJobsRecord row = refund.row;
-        if (!digest.equals(Holds.digest(row, refund.history().providerPaymentId()))) {
+        String order = orderDigest(refund);
+        if (!digest.startsWith(order.substring(0, HALF))) {
             return Answer.CHANGED;
         }
         if (decisions(refund.sql, row.getId()).stream()
                 .anyMatch(earlier ->
-                        earlier.digest().equals(digest) && earlier.decision().equals(decision))) {
+                        earlier.digest().equals(order) && earlier.decision().equals(decision))) {
             return Answer.ALREADY_APPLIED;
         }
         return refund.state().isClosed() || !Holds.lacksApproval(refund) ? Answer.NOT_WAITING : null;
+    }
+
+    private static String orderDigest(LockedRefund refund) {
+        return Holds.digest(refund.row, refund.history().providerPaymentId());
     }
 
     private static void insert(LockedRefund refund, Decided decided) {
@@ -238,5 +262,8 @@ public final class Approvals {
                 .set(REFUND_APPROVALS.REASON, decided.reason())
                 .set(REFUND_APPROVALS.AT, decided.at())
                 .execute();
+        Kind kind = decided.decision().equals(REJECTED) ? Kind.REJECT_REFUND : Kind.APPROVE_REFUND;
+        OperatorActions.record(
+                refund.sql, new Action(decided.operator(), kind, About.refund(refund.row), null, decided.reason()));
     }
 }

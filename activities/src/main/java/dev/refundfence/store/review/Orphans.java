@@ -2,13 +2,14 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
-import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
 import dev.refundfence.schema.tables.ProviderObservations;
 import dev.refundfence.store.database.DatabaseClock;
-import dev.refundfence.store.payment.ReportedRefunds;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -37,11 +38,11 @@ public final class Orphans {
                     .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
             .andNot(isDismissed(PROVIDER_OBSERVATIONS))
             .andNotExists(DSL.selectOne()
-                    .from(OUTSIDE_MONEY, PAYMENTS)
-                    .where(ReportedRefunds.isEntryOf(
-                            PROVIDER_OBSERVATIONS.PROVIDER,
-                            PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT,
-                            PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
+                    .from(OUTFLOWS)
+                    .where(OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                    .and(OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                    .and(OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                    .and(OUTFLOWS.SCOPE.isNotNull()))
             .andNotExists(DSL.selectOne()
                     .from(SAME)
                     .where(SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
@@ -101,17 +102,30 @@ public final class Orphans {
     }
 
     static int dismiss(DSLContext sql, List<Long> ids, String operator, String reason) {
-        return sql.insertInto(
-                        DISMISSED_ORPHANS,
-                        DISMISSED_ORPHANS.OBSERVATION_ID,
-                        DISMISSED_ORPHANS.DISMISSED_BY,
-                        DISMISSED_ORPHANS.REASON,
-                        DISMISSED_ORPHANS.AT)
-                .select(DSL.select(PROVIDER_OBSERVATIONS.ID, DSL.val(operator), DSL.val(reason), DatabaseClock.NOW)
-                        .from(PROVIDER_OBSERVATIONS)
-                        .where(PROVIDER_OBSERVATIONS.ID.in(ids))
-                        .and(IS_OPEN))
-                .execute();
+        var open = sql.select(
+                        PROVIDER_OBSERVATIONS.ID,
+                        PROVIDER_OBSERVATIONS.PROVIDER,
+                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_OPEN)
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .fetch();
+        int dismissed = 0;
+        for (var orphan : open) {
+            int inserted = sql.insertInto(DISMISSED_ORPHANS)
+                    .set(DISMISSED_ORPHANS.OBSERVATION_ID, orphan.value1())
+                    .set(DISMISSED_ORPHANS.DISMISSED_BY, operator)
+                    .set(DISMISSED_ORPHANS.REASON, reason)
+                    .set(DISMISSED_ORPHANS.AT, DatabaseClock.NOW)
+                    .onDuplicateKeyIgnore()
+                    .execute();
+            if (inserted > 0) {
+                String detail = orphan.value2() + (orphan.value3() == null ? "" : ", " + orphan.value3());
+                OperatorActions.record(sql, new Action(operator, Kind.DISMISS_ORPHAN, null, detail, reason));
+                dismissed++;
+            }
+        }
+        return dismissed;
     }
 
     private static Condition isDismissed(ProviderObservations observation) {

@@ -1,7 +1,9 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.RefundState;
 import java.util.Collection;
 import java.util.Map;
@@ -21,13 +23,16 @@ public record OtherRefunds(long minor, long newestId, boolean hasSameAmount) {
 
     public static final OtherRefunds NONE = new OtherRefunds(0, 0, false);
 
-    /** Selects refunds that have succeeded or are open, and those that ended unpaid but are now reported or recorded as paid. */
+    /** Selects refunds that have succeeded or are open, and those that ended unpaid but are now reported as paid. */
     public static final Condition MAY_BE_PAID = REFUND_JOBS
             .STATE
             .notIn(RefundState.FAILED.word(), RefundState.CANCELLED.word(), RefundState.RETURNED.word())
-            .or(Reviews.HAS_SUCCEEDED_AFTER_FAILED)
-            .or(Reviews.hasOpenAlert(Reviews.OpenReview.LATE_EVIDENCE_UNCONFIRMED))
-            .or(Reviews.HAS_UNAPPROVED_TRANSFER);
+            .or(DSL.exists(DSL.selectOne()
+                    .from(OUTFLOWS)
+                    .where(OUTFLOWS.SCOPE.eq(REFUND_JOBS.SCOPE), OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                    .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
+                    .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                    .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))));
 
     /** By the refund's row id; those without any are missing. */
     public static Map<Long, OtherRefunds> of(DSLContext sql, Collection<Long> ids) {

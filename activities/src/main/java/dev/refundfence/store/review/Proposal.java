@@ -1,30 +1,40 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A resolution that an operator proposes.
  *
- * @param seen the refund's state and attempt as the operator saw them
- * @param resolution what is to be done
- * @param grounds the evidence and the reason
- * @param moved what moved; null unless it is {@code confirm_succeeded}
+ * @param seen the {@link Standing#version} that the operator saw
  * @param proposedBy the operator's name, at most 128 characters
  */
 public record Proposal(
-        ExpectedVersion seen,
-        Resolution resolution,
-        Grounds grounds,
-        @Nullable Moved moved,
-        String proposedBy) {
+        Subject subject, String seen, Resolution resolution, Details details, Grounds grounds, String proposedBy) {
 
-    /** Refuses a confirmation that does not say what moved. */
+    /** Throws an {@link IllegalArgumentException} that names the field which the resolution lacks or does not take. */
     public Proposal {
-        if ((resolution == Resolution.CONFIRM_SUCCEEDED) != (moved != null)) {
+        String word = resolution.word();
+        if (resolution.isAboutPayment() != subject instanceof Subject.OfPayment) {
             throw new IllegalArgumentException(
-                    "provider_refund_id goes with confirm_succeeded and with nothing else: " + resolution.word());
+                    "resolution: " + word + " is about a " + (resolution.isAboutPayment() ? "payment" : "refund"));
+        }
+        boolean books = resolution == Resolution.CONFIRM_SUCCEEDED;
+        boolean namesOutflow = resolution == Resolution.ALREADY_PAID
+                || resolution == Resolution.CONFIRM_OUTFLOW
+                || resolution == Resolution.DISMISS_OUTFLOW;
+        require(word, "provider_refund_id", books, details.providerRefundId());
+        require(word, "outflow", namesOutflow, details.outflow());
+        require(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
+        if (!books) {
+            require(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
+            require(word, "moved_currency", false, details.movedCurrency());
+        }
+    }
+
+    private static void require(String resolution, String field, boolean needed, @Nullable Object value) {
+        if (needed != (value != null)) {
+            throw new IllegalArgumentException(resolution + (needed ? " needs " : " does not take ") + field);
         }
     }
 
@@ -37,23 +47,40 @@ public record Proposal(
     public record Grounds(String evidence, String reason) {}
 
     /**
-     * What moved at the provider.
+     * What a resolution names. Each part is null unless the resolution takes it.
      *
-     * @param providerRefundId the provider's id
-     * @param minor how much, in minor units, above zero; null if as ordered
-     * @param currency ISO 4217 code; null if as ordered
+     * @param providerRefundId the provider's refund that is booked
+     * @param movedMinor how much moved, from 1 to {@link Money#MAX_MINOR} minor units; null if as ordered
+     * @param movedCurrency ISO 4217 code; null if as ordered
+     * @param outflow the id of an outflow of the payment
+     * @param caseId the id of a case of the payment
      */
-    public record Moved(
-            String providerRefundId,
-            @Nullable Long minor,
-            @Nullable String currency) {
-        /** In the refund's currency. */
-        public Moved(String providerRefundId, @Nullable Long minor) {
-            this(providerRefundId, minor, null);
+    public record Details(
+            @Nullable String providerRefundId,
+            @Nullable Long movedMinor,
+            @Nullable String movedCurrency,
+            @Nullable Long outflow,
+            @Nullable Long caseId) {
+
+        public static final Details NONE = new Details(null, null, null, null, null);
+
+        /** For {@code confirm_succeeded} in the ordered currency. */
+        public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
+            return new Details(providerRefundId, movedMinor, null, null, null);
         }
 
-        Money money(Money ordered) {
-            return new Money(minor == null ? ordered.minor() : minor, currency == null ? ordered.currency() : currency);
+        public static Details ofOutflow(long id) {
+            return new Details(null, null, null, id, null);
+        }
+
+        public static Details ofCase(long id) {
+            return new Details(null, null, null, null, id);
+        }
+
+        Money moved(Money ordered) {
+            return new Money(
+                    movedMinor == null ? ordered.minor() : movedMinor,
+                    movedCurrency == null ? ordered.currency() : movedCurrency);
         }
     }
 }

@@ -1,114 +1,91 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.ExpectedVersion;
-import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.review.Proposal.Details;
+import java.time.Instant;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A stored proposal: a row of {@code review_resolutions}. Written under the refund's row lock. */
-record ProposedResolution(long id, Proposal proposal) {
+/** A stored proposal: a row of {@code review_resolutions}. Written under its payment's lock. */
+record ProposedResolution(ReviewResolutionsRecord row) {
 
-    /**
-     * An identical earlier proposal by the same operator for the same attempt; null if none. Makes proposing
-     * idempotent.
-     */
-    static @Nullable ReviewResolutionsRecord same(DSLContext sql, Proposal proposal) {
-        Proposal.Moved moved = proposal.moved();
-        return sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(proposal.seen().jobId()))
-                .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(proposal.seen().attempt().number()))
-                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(proposal.resolution().word()))
-                .and(REVIEW_RESOLUTIONS.EVIDENCE.eq(proposal.grounds().evidence()))
-                .and(REVIEW_RESOLUTIONS.REASON.eq(proposal.grounds().reason()))
-                .and(REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID.isNotDistinctFrom(
-                        moved == null ? null : moved.providerRefundId()))
-                .and(REVIEW_RESOLUTIONS.MOVED_MINOR.isNotDistinctFrom(moved == null ? null : moved.minor()))
-                .and(REVIEW_RESOLUTIONS.MOVED_CURRENCY.isNotDistinctFrom(moved == null ? null : moved.currency()))
-                .and(REVIEW_RESOLUTIONS.PROPOSED_BY.eq(proposal.proposedBy()))
-                .orderBy(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID.desc())
-                .limit(1)
-                .fetchOne();
+    static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, String effect) {
+        ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
+        Situation.Job job = situation.job();
+        Details details = proposal.details();
+        row.setScope(situation.payment().getScope());
+        row.setPaymentId(situation.payment().getPaymentId());
+        row.setJobId(job == null ? null : job.row().getId());
+        row.setAttempt(job == null ? null : job.row().getAttempt());
+        row.setRequestHash(requestHash);
+        row.setVersion(proposal.seen());
+        row.setStatus(Resolutions.WAITING);
+        row.setResolution(proposal.resolution().word());
+        row.setEffect(effect);
+        row.setProviderRefundId(details.providerRefundId());
+        row.setMovedMinor(details.movedMinor());
+        row.setMovedCurrency(details.movedCurrency());
+        row.setOutflowId(details.outflow());
+        row.setCaseId(details.caseId());
+        row.setEvidence(proposal.grounds().evidence());
+        row.setReason(proposal.grounds().reason());
+        row.setProposedBy(proposal.proposedBy());
+        row.setProposedAt(DatabaseClock.read(situation.sql()));
+        row.insert();
+        return new ProposedResolution(row);
     }
 
-    /** Whether its refund has a newer proposal. */
-    static boolean isReplaced(DSLContext sql, ReviewResolutionsRecord row) {
-        return sql.fetchExists(
-                REVIEW_RESOLUTIONS,
-                REVIEW_RESOLUTIONS.JOB_ID.eq(row.getJobId()).and(REVIEW_RESOLUTIONS.ID.gt(row.getId())));
+    static @Nullable ProposedResolution find(DSLContext sql, long id) {
+        ReviewResolutionsRecord row = sql.fetchOne(REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id));
+        return row == null ? null : new ProposedResolution(row);
     }
 
-    static ProposedResolution add(DSLContext sql, Proposal proposal) {
-        Proposal.Moved moved = proposal.moved();
-        long id = sql.insertInto(REVIEW_RESOLUTIONS)
-                .set(REVIEW_RESOLUTIONS.JOB_ID, proposal.seen().jobId())
-                .set(REVIEW_RESOLUTIONS.ATTEMPT, proposal.seen().attempt().number())
-                .set(REVIEW_RESOLUTIONS.RESOLUTION, proposal.resolution().word())
-                .set(REVIEW_RESOLUTIONS.EVIDENCE, proposal.grounds().evidence())
-                .set(REVIEW_RESOLUTIONS.REASON, proposal.grounds().reason())
-                .set(REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID, moved == null ? null : moved.providerRefundId())
-                .set(REVIEW_RESOLUTIONS.MOVED_MINOR, moved == null ? null : moved.minor())
-                .set(REVIEW_RESOLUTIONS.MOVED_CURRENCY, moved == null ? null : moved.currency())
-                .set(REVIEW_RESOLUTIONS.PROPOSED_BY, proposal.proposedBy())
-                .set(REVIEW_RESOLUTIONS.PROPOSED_AT, DatabaseClock.NOW)
-                .returningResult(REVIEW_RESOLUTIONS.ID)
-                .fetchSingle(REVIEW_RESOLUTIONS.ID);
-        return new ProposedResolution(id, proposal);
+    Subject subject(DSLContext sql) {
+        return row.getJobId() == null
+                ? new Subject.OfPayment(new Scope(row.getScope()), row.getPaymentId())
+                : new Subject.OfRefund(Jobs.key(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
     }
 
-    static @Nullable ReviewResolutionsRecord find(DSLContext sql, long id) {
-        return sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.ID.eq(id))
-                .fetchOne();
+    Resolution resolution() {
+        return Resolution.of(row.getResolution());
     }
 
-    /**
-     * The refund's state when this was proposed: the from-state of the first transition since, or else its current
-     * state. The attempt does not show a change, because resolutions do not raise it.
-     */
-    static RefundState stateSeen(DSLContext sql, ReviewResolutionsRecord row, RefundState now) {
-        String left = sql.select(REFUND_TRANSITIONS.FROM_STATE)
-                .from(REFUND_TRANSITIONS)
-                .where(REFUND_TRANSITIONS.JOB_ID.eq(row.getJobId()))
-                .and(REFUND_TRANSITIONS.AT.gt(row.getProposedAt()))
-                .orderBy(REFUND_TRANSITIONS.ID)
-                .limit(1)
-                .fetchOne(REFUND_TRANSITIONS.FROM_STATE);
-        return left == null ? now : RefundState.of(left);
+    Details details() {
+        return new Details(
+                row.getProviderRefundId(),
+                row.getMovedMinor(),
+                row.getMovedCurrency(),
+                row.getOutflowId(),
+                row.getCaseId());
     }
 
-    /** {@code state} is the refund's state when this was proposed. */
-    static ProposedResolution of(ReviewResolutionsRecord row, RefundState state) {
-        Resolution resolution = Resolution.of(row.getResolution());
-        Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
-                ? new Proposal.Moved(row.getProviderRefundId(), row.getMovedMinor(), row.getMovedCurrency())
-                : null;
-        return new ProposedResolution(
-                row.getId(),
-                new Proposal(
-                        new ExpectedVersion(row.getJobId(), state, new Attempt(row.getAttempt())),
-                        resolution,
-                        new Proposal.Grounds(row.getEvidence(), row.getReason()),
-                        moved,
-                        row.getProposedBy()));
+    /** Writes to the audit log what the operator has done with this proposal. */
+    void record(Situation situation, OperatorActions.Kind kind, String operator, String reason) {
+        Situation.Job job = situation.job();
+        Money amount = situation.amount(details());
+        About about = job == null
+                ? new About(row.getScope(), null, row.getPaymentId(), amount)
+                : About.refund(Jobs.key(job.row()), amount);
+        OperatorActions.record(
+                situation.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
     }
 
-    /** Marks it as applied. {@code approver} is null if no approval was needed. */
-    void markApplied(DSLContext sql, @Nullable String approver) {
-        int rows = sql.update(REVIEW_RESOLUTIONS)
-                .set(REVIEW_RESOLUTIONS.APPROVED_BY, approver)
-                .set(REVIEW_RESOLUTIONS.APPROVED_AT, approver == null ? null : DatabaseClock.read(sql))
-                .set(REVIEW_RESOLUTIONS.APPLIED_AT, DatabaseClock.NOW)
-                .where(REVIEW_RESOLUTIONS.ID.eq(id))
-                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNull())
-                .execute();
-        if (rows != 1) {
-            throw new IllegalStateException("resolution " + id + " was applied twice under its refund's lock");
-        }
+    /** {@code approver} is null if no approval was needed. */
+    void markApplied(@Nullable String approver, Instant now) {
+        row.setStatus(Resolutions.APPLIED);
+        row.setApprovedBy(approver);
+        row.setApprovedAt(approver == null ? null : now);
+        row.setAppliedAt(now);
+        row.update();
     }
 }

@@ -1,45 +1,43 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.Money;
 import java.util.Locale;
 
-/** What an operator may decide about a refund. Stored in {@code review_resolutions.resolution}. */
+/** What operators may decide about a refund or a payment, the safest first. Stored in {@code review_resolutions.resolution}. */
 public enum Resolution {
-    /** The money moved: book what really moved. */
-    CONFIRM_SUCCEEDED,
-    /** No money moved and none will: the refund has failed, and its amount is free again. */
-    CONFIRM_NOTHING_MOVED,
     /** Look the refund up again. */
     LOOK_UP_AGAIN,
     /** Send the refund again, under the same key. */
     SEND_AGAIN,
-    /** The customer got the money another way: the refund is never sent, and its amount is booked as outside money. */
+    /** Other money from the payment has paid this debt. The refund ends, and nothing more is paid. */
+    ALREADY_PAID,
+    /** The refund's present suspects were for other debts. A refund that waited for this answer is sent. */
+    BOTH_OWED,
+    /** The provider has paid it: book what really moved. */
+    CONFIRM_SUCCEEDED,
+    /** No money moved and none will: the caller hears that it is unpaid, and its amount is free again. */
+    CONFIRM_NOTHING_MOVED,
+    /** The customer gets the money by a transfer, which counts from this proposal on. The refund is never sent. */
     PAID_ANOTHER_WAY,
-    /** The late evidence behind an alert, or an unapproved transfer, was wrong: the refund stays as it is and leaves the list. */
-    DISMISS;
+    /** The customer has the money of this outflow. */
+    CONFIRM_OUTFLOW,
+    /** This outflow never happened, came back, or is counted twice. */
+    DISMISS_OUTFLOW,
+    /** The difference of this case is true, and needs nothing more. */
+    ACCEPT_DIFFERENCE,
+    /** A transfer to the customer was made, whatever the rules would have said. It counts from this proposal on. */
+    RECORD_TRANSFER;
 
-    /** Whether it assumes that no money moved. If so, no send may still be in flight and no evidence may be unread. */
-    boolean assumesNothingMoved() {
+    /** Whether it is about a payment and not about one refund. */
+    public boolean isAboutPayment() {
         return switch (this) {
-            case CONFIRM_NOTHING_MOVED, SEND_AGAIN, PAID_ANOTHER_WAY -> true;
-            case CONFIRM_SUCCEEDED, LOOK_UP_AGAIN, DISMISS -> false;
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> true;
+            default -> false;
         };
     }
 
-    /**
-     * Describes the effect on the money, such as {@code book 15.00 EUR}. An approval must repeat this text.
-     *
-     * @param moved what is said to have moved
-     */
-    String effect(Money ordered, Money moved) {
-        return switch (this) {
-            case CONFIRM_SUCCEEDED -> "book " + moved;
-            case CONFIRM_NOTHING_MOVED -> "release " + ordered;
-            case SEND_AGAIN -> "send " + ordered;
-            case PAID_ANOTHER_WAY -> "close " + ordered;
-            case DISMISS -> "dismiss " + ordered;
-            case LOOK_UP_AGAIN -> "none";
-        };
+    /** Whether one request may decide it for many refunds. Each of the others rests on facts of its own. */
+    public boolean isAllowedInBulk() {
+        return this == LOOK_UP_AGAIN || this == SEND_AGAIN || this == CONFIRM_NOTHING_MOVED;
     }
 
     /** The value that is stored, logged and shown. */

@@ -1,47 +1,58 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** The result of proposing or approving a resolution. */
+/** The result of proposing, approving or rejecting a resolution. {@code id} is the resolution's. */
 public sealed interface ResolutionAnswer {
 
-    /** Applied now. {@code id} is the resolution's id. */
-    record Applied(long id, RefundStatus status) implements ResolutionAnswer {}
-
-    /** Applied earlier, by the same request or by another operator. */
-    record AlreadyApplied(long id, RefundStatus status) implements ResolutionAnswer {}
+    /** Applied, now or before. {@code jobId}: the refund whose workflow should be woken; null if none. */
+    record Applied(long id, @Nullable Long jobId, boolean before) implements ResolutionAnswer {}
 
     /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}
 
-    /** The refund has changed since the operator saw it, or it has unread evidence. */
-    record ReviewChanged(RefundState state, Attempt attempt) implements ResolutionAnswer {}
+    /** It will never be applied. */
+    record Rejected(long id) implements ResolutionAnswer {}
 
-    /** A send may still be carried out. */
-    record TooEarly(Duration retryAfter) implements ResolutionAnswer {}
+    /** Nothing was decided. {@code detail} says why and what to do, for people. {@code retryAfter} is null unless waiting helps. */
+    record Refused(
+            Obstacle obstacle, String detail, @Nullable Duration retryAfter) implements ResolutionAnswer {
 
-    /** The provider may have forgotten the key: a send now could be a second refund. */
-    record KeyTooOld() implements ResolutionAnswer {}
+        Refused(Obstacle obstacle, String detail) {
+            this(obstacle, detail, null);
+        }
+    }
 
-    /** The provider's refund of that id belongs to another refund or payment. */
-    record Ambiguous(String providerRefundId) implements ResolutionAnswer {}
-
-    /** The provider said that other money moved than the proposal books: another currency, or an outside refund of another amount. */
-    record OtherMoneyMoved(Money moved) implements ResolutionAnswer {}
-
-    /** The database may have lost a send of this refund, and it has not been looked up since. */
-    record LookUpFirst() implements ResolutionAnswer {}
-
-    /** The refund's provider is not configured here, so its contract cannot be checked. */
-    record ProviderUnknown(String provider) implements ResolutionAnswer {}
-
-    /** Operators cannot approve their own proposals. */
-    record OwnResolution() implements ResolutionAnswer {}
-
-    /** There is no such resolution. */
-    record NotFound() implements ResolutionAnswer {}
+    /** Why a decision is refused. The names are the codes of the operator API. */
+    enum Obstacle {
+        NOT_FOUND,
+        ROLE_MISSING,
+        /** Operators cannot approve their own proposals. */
+        OWN_RESOLUTION,
+        /** The author is no longer a reviewer, so that what a stolen account left behind is void. */
+        AUTHOR_REMOVED,
+        /** The facts have changed since the operator saw them, or evidence has not been evaluated yet. */
+        REVIEW_CHANGED,
+        /** The resolution does not apply to the refund, outflow or case as it is. */
+        NOT_APPLICABLE,
+        NOT_IN_BULK,
+        /** The resolution assumes that the refund is unpaid, but an outflow counts for it. */
+        OUTFLOW_COUNTS,
+        /** Other money may have paid the same debt. */
+        MAY_BE_PAID,
+        PAYMENT_DISPUTED,
+        /** A send may still be carried out. */
+        TOO_EARLY,
+        /** The provider has not been asked since a send could have been carried out. */
+        LOOK_UP_FIRST,
+        /** The provider may have forgotten the key: a send now could be a second refund. */
+        KEY_TOO_OLD,
+        /** The provider's refund of that id belongs to another refund or payment. */
+        PROVIDER_REFUND_ID_TAKEN,
+        /** The provider says that another amount moved. */
+        MOVED_MINOR_INVALID,
+        /** The refund's provider is not configured here, so its contract cannot be checked. */
+        PROVIDER_UNKNOWN
+    }
 }

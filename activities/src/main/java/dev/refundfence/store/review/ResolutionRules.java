@@ -1,193 +1,267 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
-
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.Outflow.Kind;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.schema.tables.ProviderObservations;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.store.evidence.Observation;
-import dev.refundfence.store.evidence.ObservationLog;
-import dev.refundfence.store.job.Holds;
-import dev.refundfence.store.job.Jobs;
-import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.job.RefundHistory;
-import dev.refundfence.store.payment.ReportedRefunds;
-import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
-import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
-import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
-import dev.refundfence.store.review.Reviews.OpenReview;
-import java.time.Duration;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.util.List;
-import org.jooq.Condition;
-import org.jooq.DSLContext;
-import org.jooq.Records;
-import org.jooq.impl.DSL;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a resolution may be applied now. The refund's row must be locked. */
-record ResolutionRules(DSLContext sql, RefundJobsRecord job, RefundHistory history, ProviderContract contract) {
+/** Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Choices and decisions both come from here. */
+record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
 
-    /**
-     * The refusal; null if the resolution is allowed. An outdated view is reported first, then a wait, then a permanent
-     * refusal.
-     */
+    List<Standing.Choice> choices() {
+        return Stream.of(Resolution.values())
+                .filter(this::applies)
+                .map(resolution -> {
+                    Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
+                            ? booking().likelyDetails()
+                            : Details.NONE;
+                    return new Standing.Choice(resolution, needsTwo(resolution, likely), obstacle(resolution, likely));
+                })
+                .toList();
+    }
+
+    /** Null if the resolution may be applied now. */
     @Nullable
-    ResolutionAnswer refusal(Proposal proposal) {
-        if (!isAsSeen(proposal) || isBlockedByUnreadEvidence(proposal.resolution()) || lacksProof(proposal)) {
-            return new ReviewChanged(state(), new Attempt(job.getAttempt()));
+    Refused refusal(Resolution resolution, Details details) {
+        if (!applies(resolution)) {
+            return new Refused(
+                    Obstacle.NOT_APPLICABLE,
+                    resolution.word() + " does not apply as things stand; what applies: "
+                            + choices().stream()
+                                    .map(choice -> choice.resolution().word())
+                                    .toList());
         }
-        if (!proposal.resolution().assumesNothingMoved()) {
-            ResolutionAnswer other = otherOutsideRefund(proposal.moved());
-            return other == null ? currencyMismatch(proposal.moved()) : other;
-        }
-        RefundFacts facts = history.facts(job);
-        if (!facts.hasSendInDoubt(contract) && facts.hasDeclinedSend()) {
-            // Every send was declined, so none is in flight. But a later send may be among lost commits.
-            boolean inDoubt = state() == RefundState.MANUAL_REVIEW
-                    && proposal.resolution() != Resolution.SEND_AGAIN
-                    && (history.serverChanged() || LostCommits.needsLookUp(sql, job.getId()));
-            return inDoubt ? new ResolutionAnswer.LookUpFirst() : null;
-        }
-        Duration untilArrived = DatabaseClock.between(
-                history.now(),
-                facts.lastSendBegunAt()
-                        .map(begun -> begun.plus(contract.timeLimits().maxInFlight()))
-                        .orElse(null));
-        if (untilArrived.isPositive()) {
-            return new TooEarly(untilArrived);
-        }
-        boolean sends = proposal.resolution() == Resolution.SEND_AGAIN;
-        return sends && facts.isKeyTooOld(contract, history.now()) ? new KeyTooOld() : null;
+        Refused named = refusalOfDetails(resolution, details);
+        return named == null ? obstacle(resolution, details) : named;
     }
 
-    // Booked as this refund, an outside refund stops counting. So its payment and its amount must be the same.
-    private @Nullable ResolutionAnswer otherOutsideRefund(Proposal.@Nullable Moved moved) {
-        if (moved == null) {
-            return null;
+    private boolean applies(Resolution resolution) {
+        if (resolution.isAboutPayment() != (situation.job() == null)) {
+            return false;
         }
-        var row = new ReportedRefunds(sql, job.getProvider(), job.getProviderAccount()).find(moved.providerRefundId());
-        if (row == null || !ReportedRefunds.state(row).counts()) {
-            return null;
-        }
-        List<String> payments = ReportedRefunds.paymentIds(row);
-        if (!payments.isEmpty() && !payments.contains(history.providerPaymentId())) {
-            return new ResolutionAnswer.Ambiguous(moved.providerRefundId());
-        }
-        Money reported = ReportedRefunds.amount(row);
-        return reported == null || reported.equals(moved.money(Jobs.amount(job)))
-                ? null
-                : new ResolutionAnswer.OtherMoneyMoved(reported);
-    }
-
-    // An operator may overrule the currency that the provider reported, but only by naming a currency.
-    private @Nullable ResolutionAnswer currencyMismatch(Proposal.@Nullable Moved moved) {
-        if (moved == null || moved.currency() != null) {
-            return null;
-        }
-        Money reported = sql.select(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, PROVIDER_OBSERVATIONS.CURRENCY)
-                .from(PROVIDER_OBSERVATIONS)
-                .where(ObservationLog.isAbout(job.getId()))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(moved.providerRefundId()))
-                .and(PROVIDER_OBSERVATIONS.VERIFIED.isTrue())
-                .and(PROVIDER_OBSERVATIONS.AMOUNT_MINOR.gt(0L))
-                .orderBy(PROVIDER_OBSERVATIONS.ID.desc())
-                .limit(1)
-                .fetchOne(Records.mapping(Money::new));
-        return reported == null || reported.currency().equals(job.getCurrency())
-                ? null
-                : new ResolutionAnswer.OtherMoneyMoved(reported);
-    }
-
-    private RefundState state() {
-        return RefundState.of(job.getState());
-    }
-
-    private boolean isAsSeen(Proposal proposal) {
-        boolean open = switch (proposal.resolution()) {
-            case DISMISS ->
-                sql.fetchExists(
-                        REFUND_JOBS,
-                        REFUND_JOBS.ID.eq(job.getId()),
-                        Reviews.hasOpenAlert(OpenReview.LATE_EVIDENCE_UNCONFIRMED)
-                                .or(Reviews.IS_PAID_BOTH_WAYS)
-                                .or(Holds.HAS_UNAPPROVED_TRANSFER));
-            case PAID_ANOTHER_WAY -> isStillOwed();
-            case CONFIRM_SUCCEEDED -> state() == RefundState.MANUAL_REVIEW || state() == RefundState.FAILED;
-            case CONFIRM_NOTHING_MOVED, LOOK_UP_AGAIN, SEND_AGAIN -> state() == RefundState.MANUAL_REVIEW;
+        return switch (resolution) {
+            case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
+            case CONFIRM_NOTHING_MOVED -> isInReview() || difference() == CaseReason.NOT_PAID_AFTER_ALL;
+            case CONFIRM_SUCCEEDED ->
+                isInReview()
+                        || (situation.refund().state().isClosed()
+                                && !situation.own(Kind.REFUND).isEmpty()
+                                && (situation.refund().booking() == null
+                                        || difference() == CaseReason.BOOKING_DIFFERS
+                                        || difference() == CaseReason.NOT_PAID_AFTER_ALL));
+            case PAID_ANOTHER_WAY ->
+                isOwed()
+                        || (difference() == CaseReason.BOOKING_DIFFERS
+                                && !situation.own(Kind.TRANSFER).isEmpty());
+            case ALREADY_PAID ->
+                isOwed() && !situation.books().mayHavePaid(situation.refund()).isEmpty();
+            case BOTH_OWED -> isOwed() && hasSuspects();
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                situation.books().outflows().stream().anyMatch(outflow -> changes(resolution, outflow));
+            case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isAcceptable);
+            case RECORD_TRANSFER -> true;
         };
-        return open
-                && state() == proposal.seen().state()
-                && job.getAttempt() == proposal.seen().attempt().number();
     }
 
-    // A refund that was refused at acceptance was never owed.
-    private boolean isStillOwed() {
-        boolean unpaid = switch (state()) {
-            case MANUAL_REVIEW -> !isProven(DSL.noCondition()) && !mayBePaying();
-            case FAILED -> !isProven(DSL.noCondition());
-            case RETURNED -> true;
+    private @Nullable Refused refusalOfDetails(Resolution resolution, Details details) {
+        Outflow outflow = situation.outflow(details.outflow());
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED -> booking().refusal(details);
+            case ALREADY_PAID ->
+                situation.books().mayHavePaid(situation.refund()).contains(outflow)
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "outflow must be the id of a confirmed suspect of this refund");
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                outflow != null && changes(resolution, outflow)
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "outflow must be the id of an outflow of this payment that is not decided that way already");
+            case ACCEPT_DIFFERENCE ->
+                isAcceptable(situation.storedCase(details.caseId()))
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
+                                        + " dismissed instead");
+            default -> null;
+        };
+    }
+
+    private @Nullable Refused obstacle(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED -> booking().answersOurSend(details) ? null : sends().beforeOtherBooking();
+            case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
+                first(() -> unpaid(situation.books().paying(situation.refund())), () -> sends().beforeEnd());
+            case SEND_AGAIN ->
+                first(
+                        () -> unpaid(situation.books().paying(situation.refund())),
+                        () -> suspects(situation.books().suspectsOfSend(situation.refund()), List.of()),
+                        () -> sends().beforeResend());
+            // A transfer that was made is a fact, whatever has happened since.
+            case PAID_ANOTHER_WAY ->
+                first(
+                        () -> unpaid(situation.own(Kind.REFUND)),
+                        () -> situation.own(Kind.TRANSFER).isEmpty()
+                                ? first(this::otherMoney, () -> sends().beforeEnd())
+                                : null);
+            case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
+            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> null;
+        };
+    }
+
+    @SafeVarargs
+    private static @Nullable Refused first(Supplier<@Nullable Refused>... rules) {
+        for (Supplier<@Nullable Refused> rule : rules) {
+            Refused refused = rule.get();
+            if (refused != null) {
+                return refused;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Refused unpaid(List<Outflow> counting) {
+        if (!counting.isEmpty()) {
+            return new Refused(
+                    Obstacle.OUTFLOW_COUNTS,
+                    counting.getFirst().describe()
+                            + " counts for this refund: book it, or have two operators dismiss it");
+        }
+        return situation.history().unread().isEmpty()
+                ? null
+                : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
+    }
+
+    private @Nullable Refused otherMoney() {
+        if (situation.payment().getDisputed()) {
+            return new Refused(
+                    Obstacle.PAYMENT_DISPUTED,
+                    "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
+        }
+        List<Outflow> awaited = situation.books().awaited();
+        return awaited.isEmpty()
+                ? suspects(
+                        situation.books().suspectsOfTransfer(situation.refund()),
+                        situation.books().laterRefunds(situation.refund()))
+                : new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        awaited.getLast().describe()
+                                + " was reported for this payment; wait until it is confirmed or refuted");
+    }
+
+    private static @Nullable Refused suspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
+        return Stream.concat(
+                        outflows.stream().map(Outflow::describe),
+                        later.stream().map(refund -> "the later refund " + refund.operationKey()))
+                .findFirst()
+                .map(
+                        suspect -> new Refused(
+                                Obstacle.MAY_BE_PAID,
+                                suspect
+                                        + " may pay the same debt: decide first whether it does (already_paid) or not (both_owed)"))
+                .orElse(null);
+    }
+
+    /** One operator may only follow what is known, and only within the threshold. */
+    boolean needsTwo(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case LOOK_UP_AGAIN -> false;
+            case CONFIRM_NOTHING_MOVED ->
+                !isInReview() || !staff.mayDecideAlone(situation.ordered()) || isPayingWithoutId();
+            case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
+            default -> true;
+        };
+    }
+
+    // Without an id there is no outflow that could count.
+    private boolean isPayingWithoutId() {
+        return situation.history().observations().stream()
+                .filter(observation -> observation.providerRefundId() == null)
+                .map(Observation::outcome)
+                .anyMatch(outcome ->
+                        outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
+    }
+
+    /** The effect on the money, such as {@code book 15.00 EUR}. An approval must repeat this text. */
+    String effect(Resolution resolution, Details details) {
+        Money amount = Objects.requireNonNull(situation.amount(details));
+        return switch (resolution) {
+            case LOOK_UP_AGAIN -> "none";
+            case SEND_AGAIN -> "send " + amount;
+            case BOTH_OWED -> (resumesSend() ? "send " : "owe ") + amount;
+            case CONFIRM_SUCCEEDED -> "book " + amount;
+            case CONFIRM_NOTHING_MOVED -> "release " + amount;
+            case PAID_ANOTHER_WAY, ALREADY_PAID -> "close " + amount;
+            case CONFIRM_OUTFLOW -> "confirm " + amount;
+            case DISMISS_OUTFLOW -> "dismiss " + amount;
+            case ACCEPT_DIFFERENCE -> "accept " + amount;
+            case RECORD_TRANSFER -> "record " + amount;
+        };
+    }
+
+    /** Whether the refund's send was stopped by its suspects. */
+    boolean resumesSend() {
+        return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.row().getReviewReason());
+    }
+
+    private static boolean changes(Resolution resolution, Outflow outflow) {
+        return outflow.status().isInDoubt()
+                || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.counts());
+    }
+
+    private static boolean isAcceptable(@Nullable CasesRecord stored) {
+        return stored != null
+                && !stored.getAccepted()
+                && CaseReason.of(stored.getReason()).isDifference();
+    }
+
+    /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */
+    private boolean isOwed() {
+        return switch (situation.refund().state()) {
+            case MANUAL_REVIEW -> true;
+            case FAILED, RETURNED ->
+                !situation.refund().refused()
+                        && (!situation.refund().paidAnotherWay() || difference() == CaseReason.NOT_PAID_AFTER_ALL);
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
-        return unpaid
-                && !sql.fetchExists(
-                        REFUND_TRANSITIONS,
-                        REFUND_TRANSITIONS.JOB_ID.eq(job.getId()),
-                        REFUND_TRANSITIONS.CAUSE.in(Cause.REFUSED.word(), Cause.PAID_ANOTHER_WAY.word()));
     }
 
-    // Closing the refund would end the look-ups that show how this ends.
-    private boolean mayBePaying() {
-        List<ProviderOutcome> proofs = history.observations().stream()
-                .filter(Observation::verified)
-                .map(Observation::outcome)
-                .toList();
-        boolean failed = proofs.stream().anyMatch(Failed.class::isInstance);
-        return proofs.stream()
-                .anyMatch(proof -> proof instanceof ProviderOutcome.Mismatch
-                        || proof instanceof ProviderOutcome.Ambiguous
-                        || (proof instanceof ProviderOutcome.Pending && !failed));
+    private boolean hasSuspects() {
+        return !situation.books().mayHavePaid(situation.refund()).isEmpty()
+                || !situation.books().laterRefunds(situation.refund()).isEmpty();
     }
 
-    // Unread evidence may prove that money moved.
-    private boolean isBlockedByUnreadEvidence(Resolution resolution) {
-        return resolution.assumesNothingMoved() && !history.unread().isEmpty();
+    private @Nullable CaseReason difference() {
+        return situation.books().difference(situation.refund());
     }
 
-    // The failure was proven, so overruling it takes verified evidence that this provider refund succeeded.
-    private boolean lacksProof(Proposal proposal) {
-        Proposal.Moved moved = proposal.moved();
-        return state() == RefundState.FAILED
-                && moved != null
-                && !isProven(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(moved.providerRefundId()));
+    private boolean isInReview() {
+        return situation.refund().state() == RefundState.MANUAL_REVIEW;
     }
 
-    // A verified failure after the success means that the money was returned.
-    private boolean isProven(Condition which) {
-        ProviderObservations later = PROVIDER_OBSERVATIONS.as("later");
-        return sql.fetchExists(
-                PROVIDER_OBSERVATIONS,
-                ObservationLog.isAbout(job.getId())
-                        .and(PROVIDER_OBSERVATIONS.OUTCOME.eq(new Succeeded("").word()))
-                        .and(PROVIDER_OBSERVATIONS.VERIFIED.isTrue())
-                        .and(which)
-                        .andNotExists(DSL.selectOne()
-                                .from(later)
-                                .where(later.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
-                                .and(later.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
-                                .and(later.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
-                                .and(later.OUTCOME.eq(new Failed("", "").word()))
-                                .and(later.VERIFIED.isTrue())
-                                .and(later.ID.gt(PROVIDER_OBSERVATIONS.ID))));
+    private BookingRules booking() {
+        return new BookingRules(situation);
+    }
+
+    private OpenSends sends() {
+        return new OpenSends(situation, contract);
     }
 }

@@ -1,253 +1,286 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
-import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.evidence.NewObservation;
-import dev.refundfence.store.evidence.ObservationLog;
-import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
-import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
-import dev.refundfence.store.review.ResolutionAnswer.Ambiguous;
+import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.review.ResolutionAnswer.NotFound;
-import dev.refundfence.store.review.ResolutionAnswer.OwnResolution;
-import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import dev.refundfence.store.review.ResolutionAnswer.Rejected;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies operators' decisions about refunds that the policy could not decide. {@link ResolutionRules} is checked at
- * the proposal and again at the approval, which may be days later. Authorization is left to the API, except that
- * operators cannot approve their own proposals. Thread-safe.
+ * Takes operators' decisions about refunds and payments, for the desk, the API and the command line alike. The role, what the
+ * operator saw and {@link ResolutionRules} are checked here, under the payment's lock: at the proposal, and again at the approval,
+ * which may be days later. Every method is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class Resolutions {
 
+    /** The {@code status} of a proposal that waits for its approval. */
+    public static final String WAITING = "waiting";
+
+    static final String APPLIED = "applied";
+
+    private static final String REJECTED = "rejected";
+    private static final String OUTDATED = "outdated";
+
+    private static final Refused CHANGED = new Refused(
+            Obstacle.REVIEW_CHANGED,
+            "look again: the refund, its evidence or the money of its payment has changed, or another decision was made");
+
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
+    private final Staff staff;
 
     /** {@code contracts}: the contract of a provider by its name; null for one that is not configured here. */
-    public Resolutions(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+    public Resolutions(Transactions transactions, Function<String, @Nullable ProviderContract> contracts, Staff staff) {
         this.transactions = transactions;
         this.contracts = contracts;
+        this.staff = staff;
     }
 
-    /**
-     * Stores the proposal for approval by another operator. Refusals are not stored. Idempotent, also after a
-     * {@link CommitUnknownException}: an identical proposal by the same operator for the same attempt is the same
-     * proposal, until a newer one replaces it.
-     */
-    public ResolutionAnswer propose(Proposal proposal) {
-        return transactions.run(sql -> checkAndStore(
-                sql, proposal, (refund, stored) -> TransactionResult.commit(new AwaitingApproval(stored.id()))));
+    /** How many refunds one request decides. */
+    public enum Manner {
+        SINGLY,
+        /** Whatever moves money then needs two operators, because many small refunds add up to a large sum. */
+        IN_BULK
     }
 
-    /** Like {@link #propose}, but applies it at once. For resolutions that need no approval; whatever decides a transfer needs one. */
-    public ResolutionAnswer applyAlone(Proposal proposal) {
-        return orAmbiguous(
-                proposal.moved(),
-                () -> transactions.run(sql -> checkAndStore(
-                        sql,
-                        proposal,
-                        (refund, stored) -> decidesTransfer(sql, proposal)
-                                ? TransactionResult.commit(new AwaitingApproval(stored.id()))
-                                : apply(refund, stored, null))));
+    /** What there is to decide on. Takes no lock. Null if there is no such refund or payment. */
+    public @Nullable Standing standing(Subject subject) {
+        return transactions
+                .read(sql -> Optional.ofNullable(peek(sql, subject)).map(situation -> {
+                    ResolutionRules rules = rules(situation);
+                    return situation.standing(rules == null ? List.of() : rules.choices());
+                }))
+                .orElse(null);
     }
 
-    private static boolean decidesTransfer(DSLContext sql, Proposal proposal) {
-        return proposal.resolution() == Resolution.PAID_ANOTHER_WAY
-                || (proposal.resolution() == Resolution.DISMISS
-                        && Holds.hasUnapprovedTransfer(sql, proposal.seen().jobId()));
-    }
-
-    private TransactionResult<ResolutionAnswer> checkAndStore(
-            DSLContext sql,
-            Proposal proposal,
-            BiFunction<LockedRefund, ProposedResolution, TransactionResult<ResolutionAnswer>> then) {
-        LockedRefund refund = LockedRefund.lock(sql, proposal.seen().jobId());
-        ReviewResolutionsRecord same = ProposedResolution.same(sql, proposal);
-        if (same != null && same.getAppliedAt() != null) {
-            return TransactionResult.rollBack(new AlreadyApplied(same.getId(), refund.status()));
+    /** Applies the proposal if one operator may decide it, and otherwise stores it in place of any that waits. Refusals are not stored. */
+    public ResolutionAnswer propose(Proposal proposal, Manner manner) {
+        if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
+            return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
-        ResolutionAnswer refusal = refusal(refund, proposal);
-        if (refusal != null) {
-            return TransactionResult.rollBack(refusal);
-        }
-        return then.apply(
-                refund,
-                same == null || ProposedResolution.isReplaced(sql, same)
-                        ? ProposedResolution.add(sql, proposal)
-                        : new ProposedResolution(same.getId(), proposal));
-    }
-
-    /**
-     * Applies another operator's proposal, unless a newer one has replaced it. Idempotent, also after a
-     * {@link CommitUnknownException}.
-     */
-    public ResolutionAnswer approve(long id, String approver) {
-        ReviewResolutionsRecord row = transactions.read(sql -> ProposedResolution.find(sql, id));
-        if (row == null) {
-            return new NotFound();
-        }
-        if (row.getProposedBy().equalsIgnoreCase(approver)) {
-            return new OwnResolution();
-        }
-        // Only applied_at can have changed since this read. It is checked again under the refund's lock.
-        return orAmbiguous(
-                ProposedResolution.of(row, RefundState.MANUAL_REVIEW).proposal().moved(),
-                () -> transactions.run(sql -> approveLocked(sql, id, row.getJobId(), approver)));
-    }
-
-    private TransactionResult<ResolutionAnswer> approveLocked(DSLContext sql, long id, long jobId, String approver) {
-        LockedRefund refund = LockedRefund.lock(sql, jobId);
-        ReviewResolutionsRecord row = ProposedResolution.find(sql, id);
-        if (row == null || row.getAppliedAt() != null) {
-            return TransactionResult.rollBack(row == null ? new NotFound() : new AlreadyApplied(id, refund.status()));
-        }
-        if (ProposedResolution.isReplaced(sql, row)) {
-            return TransactionResult.rollBack(
-                    new ReviewChanged(refund.state(), refund.status().attempt()));
-        }
-        RefundState seen = ProposedResolution.stateSeen(sql, row, refund.state());
-        ProposedResolution proposed = ProposedResolution.of(row, seen);
-        ResolutionAnswer refusal = refusal(refund, proposed.proposal());
-        return refusal == null ? apply(refund, proposed, approver) : TransactionResult.rollBack(refusal);
-    }
-
-    private @Nullable ResolutionAnswer refusal(LockedRefund refund, Proposal proposal) {
-        RefundJobsRecord job = refund.row;
-        ProviderContract contract = contracts.apply(job.getProvider());
-        return contract == null
-                ? new ResolutionAnswer.ProviderUnknown(job.getProvider())
-                : new ResolutionRules(refund.sql, job, refund.history(), contract).refusal(proposal);
-    }
-
-    private static TransactionResult<ResolutionAnswer> apply(
-            LockedRefund refund, ProposedResolution proposed, @Nullable String approver) {
-        write(refund, proposed, approver);
-        return TransactionResult.commit(new Applied(proposed.id(), refund.status()));
-    }
-
-    // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
-    private static ResolutionAnswer orAmbiguous(
-            Proposal.@Nullable Moved moved, Supplier<ResolutionAnswer> transaction) {
-        try {
-            return transaction.get();
-        } catch (DuplicateKeyException taken) {
-            if (moved == null || !taken.isOn("uk_refund_jobs_provider_refund_id")) {
-                throw taken;
+        return run(sql -> {
+            Locked locked = lock(sql, proposal.subject(), proposal.details().outflow());
+            if (locked == null) {
+                return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
-            return new Ambiguous(moved.providerRefundId());
-        }
+            Situation situation = locked.situation();
+            String hash = Sha256.hex(proposal.toString());
+            ReviewResolutionsRecord same =
+                    sql.fetchOne(REVIEW_RESOLUTIONS, situation.resolutions(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+            if (same != null) {
+                return TransactionResult.rollBack(repeated(same));
+            }
+            Refused refused = situation.version().equals(proposal.seen())
+                    ? refusal(situation, proposal.resolution(), proposal.details(), manner)
+                    : CHANGED;
+            return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
+        });
     }
 
-    /** Writes a resolution that {@link ResolutionRules} has allowed under the same lock. */
-    private static void write(LockedRefund refund, ProposedResolution proposed, @Nullable String approver) {
-        Proposal proposal = proposed.proposal();
-        RefundJobsRecord row = refund.row;
-        proposed.markApplied(refund.sql, approver);
-        if (proposal.resolution() == Resolution.DISMISS) {
-            return;
+    private ResolutionAnswer store(Locked locked, Proposal proposal, String hash, Manner manner) {
+        Situation situation = locked.situation();
+        ResolutionRules rules = Objects.requireNonNull(rules(situation));
+        Resolution resolution = proposal.resolution();
+        boolean needsTwo = rules.needsTwo(resolution, proposal.details())
+                || (manner == Manner.IN_BULK && resolution != Resolution.LOOK_UP_AGAIN);
+        situation
+                .sql()
+                .update(REVIEW_RESOLUTIONS)
+                .set(REVIEW_RESOLUTIONS.STATUS, OUTDATED)
+                .where(situation.resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
+                .execute();
+        ProposedResolution stored =
+                ProposedResolution.add(situation, proposal, hash, rules.effect(resolution, proposal.details()));
+        stored.record(
+                situation,
+                needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
+                proposal.proposedBy(),
+                proposal.grounds().reason());
+        var effects = new ResolutionEffects(rules, locked.refund(), stored);
+        if (!needsTwo) {
+            return effects.apply(null);
         }
-        Cause cause = Cause.of(proposal.resolution().word());
-        String reason = proposal.grounds().reason();
-        if (cause == Cause.CONFIRM_SUCCEEDED) {
-            row.setProviderRefundId(providerRefundId(proposal.moved()));
-            row.setFailureCode(null);
-        } else if (cause == Cause.CONFIRM_NOTHING_MOVED || cause == Cause.PAID_ANOTHER_WAY) {
-            row.setFailureCode(cause.word());
-        } else {
-            // An earlier send_again and its success may be among lost commits.
-            boolean send = cause == Cause.SEND_AGAIN && !LostCommits.needsLookUp(refund.sql, row.getId());
-            row.setNextAction((send ? NextAction.SEND : NextAction.RECONCILE).word());
-            row.setNextRunAt(refund.now());
-            // Callers see this column, so the operator's text goes only into the transition.
-            row.setPendingReason("reviewed: " + cause.word());
-            reason = row.getNextAction() + ": " + reason;
-        }
-        String actor = proposal.proposedBy() + (approver == null ? "" : ", approved by " + approver);
-        Transitions.apply(refund, cause, actor, reason, moved(proposal, row));
-        observe(refund.sql, proposed, row);
-        if ((cause == Cause.CONFIRM_SUCCEEDED || cause == Cause.PAID_ANOTHER_WAY)
-                && refund.sql.fetchExists(
-                        PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.EXCESS_MINOR.gt(0L))) {
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.Exceeded());
-        }
+        effects.countTransfer();
+        stored.row().setVersion(situation.readAgain().version());
+        stored.row().update();
+        return new AwaitingApproval(stored.row().getId());
     }
 
-    private static String providerRefundId(Proposal.@Nullable Moved moved) {
-        if (moved == null) {
-            throw new IllegalStateException("confirm_succeeded without a provider_refund_id was stored");
+    /** Applies another operator's proposal, if its facts are unchanged. {@code effect}: as it was shown to the approver. */
+    public ResolutionAnswer approve(long id, String effect, String approver, Manner manner) {
+        if (!staff.has(approver, Staff.Role.APPROVER)) {
+            return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return moved.providerRefundId();
+        return answer(id, (locked, stored) -> {
+            ReviewResolutionsRecord row = stored.row();
+            if (!row.getEffect().equals(effect)) {
+                return refuse(new Refused(
+                        Obstacle.REVIEW_CHANGED,
+                        "look again: the effect of proposal " + id + " is '" + row.getEffect()
+                                + "', not the one you approved"));
+            }
+            if (row.getProposedBy().equalsIgnoreCase(approver)) {
+                return refuse(new Refused(Obstacle.OWN_RESOLUTION, "another person must approve what you proposed"));
+            }
+            if (!row.getStatus().equals(WAITING)) {
+                return TransactionResult.rollBack(repeated(row));
+            }
+            if (!staff.has(row.getProposedBy(), Staff.Role.REVIEWER)) {
+                return refuse(new Refused(
+                        Obstacle.AUTHOR_REMOVED,
+                        row.getProposedBy()
+                                + " is no longer a reviewer; if this is right, a reviewer must propose it anew"));
+            }
+            Situation situation = locked.situation();
+            if (!row.getVersion().equals(situation.version())) {
+                row.setStatus(OUTDATED);
+                row.update();
+                return TransactionResult.commit(CHANGED);
+            }
+            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner);
+            if (refused != null) {
+                return refuse(refused);
+            }
+            stored.record(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+            var effects = new ResolutionEffects(Objects.requireNonNull(rules(situation)), locked.refund(), stored);
+            return TransactionResult.commit(effects.apply(approver));
+        });
     }
 
-    private static Money moved(Proposal proposal, RefundJobsRecord job) {
-        return proposal.moved() == null ? Jobs.amount(job) : proposal.moved().money(Jobs.amount(job));
+    /** Turns a waiting proposal down, or withdraws it. A transfer that it has recorded still counts, until two operators dismiss it. */
+    public ResolutionAnswer reject(long id, String reason, String operator) {
+        if (!staff.mayReject(operator)) {
+            return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
+        }
+        return answer(id, (locked, stored) -> {
+            ReviewResolutionsRecord row = stored.row();
+            if (row.getStatus().equals(APPLIED)) {
+                return refuse(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+            }
+            if (row.getStatus().equals(WAITING)) {
+                row.setStatus(REJECTED);
+                row.update();
+                stored.record(locked.situation(), Kind.REJECT_RESOLUTION, operator, reason);
+            }
+            return TransactionResult.commit(new Rejected(id));
+        });
     }
 
-    /**
-     * Stores the operator's evidence as an observation. This happens only when the resolution is applied, so that an
-     * unapproved proposal never counts as proof. It is not marked unread, because this transaction acts on it.
-     */
-    private static void observe(DSLContext sql, ProposedResolution proposed, RefundJobsRecord job) {
-        Proposal proposal = proposed.proposal();
-        Money amount = proposal.moved() == null ? null : moved(proposal, job);
-        Transactions.reportAfterCommit(sql, new MetricEvent.Observed("resolution", true));
-        ObservationLog.append(
-                sql,
-                new NewObservation(
-                        new NewObservation.Source(
-                                job.getProvider(),
-                                job.getProviderAccount(),
-                                "resolution",
-                                "resolution/" + proposed.id(),
-                                true),
-                        NewObservation.About.job(job.getId(), null, job.getProviderKey()),
-                        outcome(proposal),
-                        new CallResult.Reply(proposal.resolution().word(), amount, payload(proposal))));
+    private ResolutionAnswer answer(
+            long id, BiFunction<Locked, ProposedResolution, TransactionResult<ResolutionAnswer>> action) {
+        return run(sql -> {
+            ProposedResolution found = ProposedResolution.find(sql, id);
+            if (found == null) {
+                return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+            }
+            Locked locked = Objects.requireNonNull(
+                    lock(sql, found.subject(sql), found.details().outflow()));
+            // Its status may have changed while we waited for the lock.
+            return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
+        });
     }
 
-    private static ProviderOutcome outcome(Proposal proposal) {
-        return switch (proposal.resolution()) {
-            case CONFIRM_SUCCEEDED -> new Succeeded(providerRefundId(proposal.moved()));
-            case CONFIRM_NOTHING_MOVED -> new Declined(proposal.resolution().word());
-            case LOOK_UP_AGAIN, SEND_AGAIN, PAID_ANOTHER_WAY, DISMISS ->
-                new Unknown(proposal.resolution().word());
+    private static ResolutionAnswer repeated(ReviewResolutionsRecord row) {
+        return switch (row.getStatus()) {
+            case APPLIED -> new Applied(row.getId(), row.getJobId(), true);
+            case WAITING -> new AwaitingApproval(row.getId());
+            default -> CHANGED;
         };
     }
 
-    private static String payload(Proposal proposal) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("evidence", proposal.grounds().evidence());
-        json.put("reason", proposal.grounds().reason());
-        json.put("proposed_by", proposal.proposedBy());
-        return json.toString();
+    private @Nullable Refused refusal(Situation situation, Resolution resolution, Details details, Manner manner) {
+        ResolutionRules rules = rules(situation);
+        if (rules == null) {
+            return new Refused(
+                    Obstacle.PROVIDER_UNKNOWN,
+                    "the provider is not configured here: set or enable refunds.providers."
+                            + situation.payment().getProvider());
+        }
+        return manner == Manner.IN_BULK && !resolution.isAllowedInBulk()
+                ? new Refused(
+                        Obstacle.NOT_IN_BULK,
+                        resolution.word() + " rests on one refund's own facts: decide it by itself")
+                : rules.refusal(resolution, details);
+    }
+
+    private @Nullable ResolutionRules rules(Situation situation) {
+        ProviderContract contract = contracts.apply(situation.payment().getProvider());
+        return contract == null ? null : new ResolutionRules(situation, contract, staff);
+    }
+
+    // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
+    private ResolutionAnswer run(Function<DSLContext, TransactionResult<ResolutionAnswer>> transaction) {
+        try {
+            return transactions.run(transaction);
+        } catch (DuplicateKeyException taken) {
+            if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
+                throw taken;
+            }
+            return BookingRules.taken();
+        }
+    }
+
+    private static TransactionResult<ResolutionAnswer> refuse(Refused refused) {
+        return TransactionResult.rollBack(refused);
+    }
+
+    /** {@code refund}: the subject, or the one that the named outflow pays; null if neither. */
+    private record Locked(@Nullable LockedRefund refund, Situation situation) {}
+
+    private static @Nullable Locked lock(DSLContext sql, Subject subject, @Nullable Long outflow) {
+        if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
+            if (Balances.find(sql, scope.value(), paymentId) == null) {
+                return null;
+            }
+            Long pays = sql.fetchValue(
+                    OUTFLOWS.JOB_ID, OUTFLOWS.ID.eq(outflow).and(Outflows.ofPayment(scope.value(), paymentId)));
+            LockedRefund refund = pays == null ? null : LockedRefund.lock(sql, pays);
+            return new Locked(refund, Situation.read(sql, Balances.lock(sql, scope.value(), paymentId), null));
+        }
+        LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
+        if (refund == null) {
+            return null;
+        }
+        PaymentsRecord payment = Balances.lock(sql, refund.row.getScope(), refund.row.getPaymentId());
+        return new Locked(refund, Situation.read(sql, payment, new Situation.Job(refund.row, refund.history())));
+    }
+
+    private static @Nullable Situation peek(DSLContext sql, Subject subject) {
+        if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
+            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
+            return payment == null ? null : Situation.read(sql, payment, null);
+        }
+        RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
+        PaymentsRecord payment = row == null ? null : Balances.find(sql, row.getScope(), row.getPaymentId());
+        return row == null || payment == null
+                ? null
+                : Situation.read(sql, payment, new Situation.Job(row, RefundHistory.read(sql, row)));
     }
 }

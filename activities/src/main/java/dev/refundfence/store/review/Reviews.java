@@ -1,40 +1,33 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.ExpectedVersion;
-import dev.refundfence.refund.Money;
+import dev.refundfence.refund.CaseReason;
+import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.VerifyDecision;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.Scope;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.EvidenceRule;
-import dev.refundfence.store.job.Holds;
-import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.review.Orphans.Orphan;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.Field;
-import org.jooq.Record12;
+import org.jooq.Record;
 import org.jooq.Records;
-import org.jooq.Select;
-import org.jooq.SelectField;
-import org.jooq.SelectJoinStep;
+import org.jooq.SelectSelectStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The review desk's queries. Results may be outdated at once, so a resolution is fenced on the state and attempt that
- * were seen. Thread-safe.
+ * The review desk's queries. Results may be outdated at once, so a resolution is bound to the version that was seen. Thread-safe.
  */
 public final class Reviews {
 
@@ -43,49 +36,6 @@ public final class Reviews {
 
     /** The maximum number of rows in a page. */
     public static final int LONGEST_PAGE = 500;
-
-    /** A resolution's effect on the money. Needs {@code review_resolutions} joined with {@code refund_jobs}. */
-    public static final SelectField<String> EFFECT = DSL.row(
-                    REVIEW_RESOLUTIONS.RESOLUTION,
-                    REFUND_JOBS.AMOUNT_MINOR,
-                    REFUND_JOBS.CURRENCY,
-                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
-                    DSL.coalesce(REVIEW_RESOLUTIONS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY))
-            .mapping((word, minor, currency, movedMinor, movedCurrency) ->
-                    Resolution.of(word).effect(new Money(minor, currency), new Money(movedMinor, movedCurrency)));
-
-    private static final Condition IS_TRANSFER = REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.PAID_ANOTHER_WAY.word());
-
-    // Lets the next two conditions start from an index.
-    private static final Condition HAS_TRANSFER = REFUND_JOBS.ID.in(
-            DSL.select(REVIEW_RESOLUTIONS.JOB_ID).from(REVIEW_RESOLUTIONS).where(IS_TRANSFER));
-
-    /** Selects refunds with a transfer, approved or not, whose provider has since reported a payout that nobody has dismissed. */
-    public static final Condition IS_PAID_BOTH_WAYS = HAS_TRANSFER
-            .and(REFUND_JOBS
-                    .FAILURE_CODE
-                    .isNotDistinctFrom(Resolution.PAID_ANOTHER_WAY.word())
-                    .or(Holds.HAS_UNAPPROVED_TRANSFER))
-            .andExists(DSL.selectOne()
-                    .from(PROVIDER_OBSERVATIONS)
-                    .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                    .and(PROVIDER_OBSERVATIONS.OUTCOME.in(EvidenceRule.PAYOUTS))
-                    .and(PROVIDER_OBSERVATIONS.RECEIVED_AT.gt(seenUntil())));
-
-    /** Selects refunds with a transfer that is neither approved nor dismissed, except those that are listed as reviews anyway. */
-    public static final Condition HAS_UNAPPROVED_TRANSFER =
-            HAS_TRANSFER.and(Holds.HAS_UNAPPROVED_TRANSFER).and(REFUND_JOBS.REVIEW_REASON.isNull());
-
-    /** Selects failed refunds whose success a look-up has since confirmed. */
-    static final Condition HAS_SUCCEEDED_AFTER_FAILED = REFUND_JOBS
-            .STATE
-            .eq(RefundState.FAILED.word())
-            .and(REFUND_JOBS.ID.in(DSL.select(REFUND_ATTEMPTS.JOB_ID)
-                    .from(REFUND_ATTEMPTS)
-                    .where(REFUND_ATTEMPTS.ENDED_AS.eq(new VerifyDecision.Confirmed().word()))));
-
-    private static final Field<Long> AGE = DSL.field(
-            "TIMESTAMPDIFF(SECOND, {0}, {1})", REFUND_JOBS.ID.getDataType(), REFUND_JOBS.UPDATED_AT, DatabaseClock.NOW);
 
     private final Transactions transactions;
 
@@ -108,63 +58,72 @@ public final class Reviews {
             int limit) {}
 
     /**
-     * A refund that needs an operator's attention.
+     * A refund or a payment that needs an operator.
      *
-     * @param id the refund's row
-     * @param scope the caller whose refund it is
-     * @param operationKey its operation key
-     * @param provider the provider's name
-     * @param amountMinor what was ordered, in minor units
-     * @param currency its ISO 4217 code
-     * @param state {@code manual_review} or a closed state
-     * @param reason the code of the review reason
-     * @param attempt its newest attempt, on which a resolution is fenced
-     * @param since when the refund was last updated
-     * @param ageSeconds the time since then, by the database's clock
-     * @param awaitingApproval the id of the newest proposal for this attempt; null if there is none or it is applied
+     * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
+     * @param operationKey null, like {@code state}, if it is about a payment
+     * @param amountMinor what was ordered, or what the case is about, in minor units
+     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, or {@link #PROPOSED}
+     * @param ageSeconds the time since {@code since}, by the database's clock
+     * @param awaitingApproval the id of the proposal that waits; null if there is none
      */
     public record OpenReview(
             long id,
             String scope,
-            String operationKey,
+            @Nullable String operationKey,
+            String paymentId,
             String provider,
             long amountMinor,
             String currency,
-            String state,
+            @Nullable String state,
             String reason,
             long attempt,
             Instant since,
             long ageSeconds,
             @Nullable Long awaitingApproval) {
 
-        /** The refund is recorded as failed, but the provider has confirmed that the money moved. */
-        public static final String SUCCEEDED_AFTER_FAILED = "succeeded_after_failed";
+        /** The reason of an entry that is listed only for its waiting proposal. */
+        public static final String PROPOSED = "proposed";
 
-        /** The refund succeeded, and a second provider refund under its key succeeded too. */
-        public static final String PAID_TWICE = new VerifyDecision.PaidTwice().word();
-
-        /** The refund was paid another way, and its provider has since reported a success. */
-        public static final String PAID_BOTH_WAYS = "paid_both_ways";
-
-        /** An operator has recorded that the refund was paid another way, and a second one must approve that. */
-        public static final String TRANSFER_UNAPPROVED = "transfer_unapproved";
-
-        /** Evidence contradicts a closed refund, and no look-up has confirmed it. */
-        public static final String LATE_EVIDENCE_UNCONFIRMED = new VerifyDecision.GivenUp().word();
+        public Subject subject() {
+            return operationKey == null
+                    ? new Subject.OfPayment(new Scope(scope), paymentId)
+                    : new Subject.OfRefund(new RefundKey(new Scope(scope), new OperationKey(operationKey)));
+        }
     }
 
-    /** All open reviews, with the columns of {@link OpenReview}. */
+    /** Refunds in review, open cases, and the proposals that belong to neither, with the columns of {@link OpenReview}. */
     public static Table<?> table() {
-        return inReview()
-                .unionAll(listed(DSL.inline(OpenReview.SUCCEEDED_AFTER_FAILED)).where(HAS_SUCCEEDED_AFTER_FAILED))
-                .unionAll(lastEndedAs(OpenReview.PAID_TWICE))
-                .unionAll(lastEndedAs(OpenReview.LATE_EVIDENCE_UNCONFIRMED))
-                .unionAll(listed(DSL.inline(OpenReview.PAID_BOTH_WAYS)).where(IS_PAID_BOTH_WAYS))
-                .unionAll(listed(DSL.inline(OpenReview.TRANSFER_UNAPPROVED)).where(HAS_UNAPPROVED_TRANSFER))
-                .asTable("reviews");
+        Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
+        var reviews = listed(REFUND_JOBS.REVIEW_REASON, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.UPDATED_AT, waiting())
+                .from(REFUND_JOBS.straightJoin(PAYMENTS).on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
+                .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()));
+        var cases = listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
+                .from(CASES.straightJoin(PAYMENTS)
+                        .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
+                        .leftJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
+                .where(CASES.ACCEPTED.isFalse(), inReview.not());
+        var proposals = listed(
+                        DSL.inline(OpenReview.PROPOSED),
+                        DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
+                        REVIEW_RESOLUTIONS.PROPOSED_AT,
+                        REVIEW_RESOLUTIONS.ID)
+                .from(REVIEW_RESOLUTIONS
+                        .straightJoin(PAYMENTS)
+                        .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .leftJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not())
+                .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
+                .andNotExists(DSL.selectOne()
+                        .from(CASES)
+                        .where(isPayment(CASES.SCOPE, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse())
+                        .and(CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
+        return reviews.unionAll(cases).unionAll(proposals).asTable("reviews");
     }
 
-    /** A page of refunds that need an operator's attention, the oldest first. */
+    /** A page of what needs an operator's attention, the oldest first. */
     public List<OpenReview> open(Page page) {
         return transactions.read(sql -> {
             var reviews = table();
@@ -183,11 +142,12 @@ public final class Reviews {
         });
     }
 
-    /** A proposal as its approver sees it; it never changes. {@code effect} is text such as {@code send 15.00 EUR}. */
+    /** A proposal as its approver sees it; it never changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}. */
     public record ProposalSummary(
             long id,
             String scope,
-            String operationKey,
+            @Nullable String operationKey,
+            String paymentId,
             String provider,
             String resolution,
             String effect,
@@ -200,47 +160,25 @@ public final class Reviews {
     public List<ProposalSummary> proposals(List<Long> ids) {
         return transactions.read(sql -> sql.select(
                         REVIEW_RESOLUTIONS.ID,
-                        REFUND_JOBS.SCOPE,
+                        PAYMENTS.SCOPE,
                         REFUND_JOBS.OPERATION_KEY,
-                        REFUND_JOBS.PROVIDER,
+                        PAYMENTS.PAYMENT_ID,
+                        PAYMENTS.PROVIDER,
                         REVIEW_RESOLUTIONS.RESOLUTION,
-                        EFFECT,
+                        REVIEW_RESOLUTIONS.EFFECT,
                         REVIEW_RESOLUTIONS.PROVIDER_REFUND_ID,
                         REVIEW_RESOLUTIONS.EVIDENCE,
                         REVIEW_RESOLUTIONS.REASON,
                         REVIEW_RESOLUTIONS.PROPOSED_BY)
                 .from(REVIEW_RESOLUTIONS)
-                .join(REFUND_JOBS)
+                .join(PAYMENTS)
+                .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.ID.in(ids))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .fetch(Records.mapping(ProposalSummary::new)));
     }
-
-    /** Whether the proposal with this id was applied. */
-    public boolean isApplied(long id) {
-        return transactions.read(sql -> sql.fetchExists(
-                REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id), REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
-    }
-
-    /** The refund's current version and amount; null if there is no such refund. */
-    public @Nullable Snapshot snapshot(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord refund = Jobs.find(sql, key);
-            return refund == null
-                    ? null
-                    : new Snapshot(
-                            new ExpectedVersion(
-                                    refund.getId(),
-                                    RefundState.of(refund.getState()),
-                                    new Attempt(refund.getAttempt())),
-                            refund.getAmountMinor(),
-                            refund.getCurrency());
-        });
-    }
-
-    /** A refund's version, on which a resolution is fenced, and its ordered amount. */
-    public record Snapshot(ExpectedVersion seen, long amountMinor, String currency) {}
 
     /** A page of open orphans, the oldest first. {@code after} is the last id of the previous page, or 0. */
     public List<Orphan> orphans(long after, int limit) {
@@ -255,77 +193,40 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    /** When the refund's first transfer, or the last dismissal that was applied, was proposed. */
-    private static Field<Instant> seenUntil() {
-        Condition dismissed = REVIEW_RESOLUTIONS
-                .RESOLUTION
-                .eq(Resolution.DISMISS.word())
-                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull());
-        Field<Instant> transfer = DSL.min(DSL.when(IS_TRANSFER, REVIEW_RESOLUTIONS.PROPOSED_AT));
-        Field<Instant> dismissal = DSL.max(DSL.when(dismissed, REVIEW_RESOLUTIONS.PROPOSED_AT));
-        return DSL.field(DSL.select(DSL.greatest(transfer, DSL.coalesce(dismissal, transfer)))
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)));
-    }
-
     private static Condition equalIfGiven(Field<String> field, @Nullable String value) {
         return value == null ? DSL.noCondition() : field.eq(value);
     }
 
-    // Several queries instead of one with OR, so that each uses its own index.
-    private static Select<
-                    Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
-            inReview() {
-        return listed(REFUND_JOBS.REVIEW_REASON).where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word()));
+    private static Condition isPayment(Field<String> scope, Field<String> paymentId) {
+        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
-    private static Select<
-                    Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
-            lastEndedAs(String end) {
-        return listed(DSL.inline(end)).where(hasOpenAlert(end));
+    private static SelectSelectStep<Record> listed(
+            Field<String> reason, Field<Long> amount, Field<Instant> since, Field<Long> proposal) {
+        return DSL.select(List.of(
+                DSL.coalesce(REFUND_JOBS.ID, DSL.inline(0L)).as("id"),
+                PAYMENTS.SCOPE,
+                REFUND_JOBS.OPERATION_KEY,
+                PAYMENTS.PAYMENT_ID,
+                PAYMENTS.PROVIDER,
+                amount.as("amount_minor"),
+                PAYMENTS.CURRENCY,
+                REFUND_JOBS.STATE,
+                reason.as("reason"),
+                DSL.coalesce(REFUND_JOBS.ATTEMPT, DSL.inline(0L)).as("attempt"),
+                since.as("updated_at"),
+                DSL.field("TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, since, DatabaseClock.NOW)
+                        .as("age_seconds"),
+                proposal.as("awaiting_approval")));
     }
 
-    /** Selects refunds whose newest claim ended as {@code end}, unless an operator has dismissed that. */
-    public static Condition hasOpenAlert(String end) {
-        return DSL.row(REFUND_JOBS.ID, REFUND_JOBS.ATTEMPT)
-                .in(DSL.select(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
-                        .from(REFUND_ATTEMPTS)
-                        .where(REFUND_ATTEMPTS.ENDED_AS.eq(end)))
-                .andNotExists(DSL.selectOne()
-                        .from(REVIEW_RESOLUTIONS)
-                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                        .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                        .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.DISMISS.word()))
-                        .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull()));
-    }
-
-    private static SelectJoinStep<
-                    Record12<Long, String, String, String, Long, String, String, String, Long, Instant, Long, Long>>
-            listed(Field<String> reason) {
-        return DSL.select(
-                        REFUND_JOBS.ID,
-                        REFUND_JOBS.SCOPE,
-                        REFUND_JOBS.OPERATION_KEY,
-                        REFUND_JOBS.PROVIDER,
-                        REFUND_JOBS.AMOUNT_MINOR,
-                        REFUND_JOBS.CURRENCY,
-                        REFUND_JOBS.STATE,
-                        reason.as("reason"),
-                        REFUND_JOBS.ATTEMPT,
-                        REFUND_JOBS.UPDATED_AT,
-                        AGE.as("age_seconds"),
-                        waiting())
-                .from(REFUND_JOBS);
-    }
-
-    // Only the newest proposal can be approved.
+    /** The waiting proposal about the listed refund, or about the listed payment. */
     private static Field<Long> waiting() {
-        return DSL.field(DSL.select(DSL.when(REVIEW_RESOLUTIONS.APPLIED_AT.isNull(), REVIEW_RESOLUTIONS.ID))
-                        .from(REVIEW_RESOLUTIONS)
-                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
-                        .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                        .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                        .limit(DSL.inline(1)))
-                .as("awaiting_approval");
+        return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+                .from(REVIEW_RESOLUTIONS)
+                .where(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
+                .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));
     }
 }

@@ -1,14 +1,16 @@
 package dev.refundfence.store.settlement;
 
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.SettlementLine.Status;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import dev.refundfence.store.settlement.Statement.InBooks;
 import java.time.Instant;
@@ -39,20 +41,18 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Instant next = since;
         while (!next.isAfter(until)) {
             Instant from = next;
-            Instant to = transactions.read(sql -> sql.select(PAYMENT_REFUNDS.COMPLETED_AT)
-                    .from(PAYMENT_REFUNDS)
-                    .where(PAYMENT_REFUNDS.COMPLETED_AT.between(from, until))
-                    .orderBy(PAYMENT_REFUNDS.COMPLETED_AT)
+            Instant to = transactions.read(sql -> sql.select(OUTFLOWS.BOOKED_AT)
+                    .from(OUTFLOWS)
+                    .where(OUTFLOWS.BOOKED_AT.between(from, until))
+                    .orderBy(OUTFLOWS.BOOKED_AT)
                     .offset(RANGE)
                     .limit(1)
-                    .fetchOptional(PAYMENT_REFUNDS.COMPLETED_AT)
+                    .fetchOptional(OUTFLOWS.BOOKED_AT)
                     .orElse(until));
-            Table<?> bookings = PAYMENT_REFUNDS
-                    .forceIndex("ix_payment_refunds_completed")
+            Table<?> bookings = OUTFLOWS.forceIndex("ix_outflows_booked")
                     .straightJoin(REFUND_JOBS)
-                    .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID));
-            action.accept(transactions.read(
-                    sql -> select(sql, bookings, PAYMENT_REFUNDS.COMPLETED_AT.between(from, to), false)));
+                    .on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID));
+            action.accept(transactions.read(sql -> select(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }
@@ -61,14 +61,14 @@ record AbsentRefunds(Transactions transactions, Content account) {
     List<Absent> returns(Instant since, Instant until) {
         Table<?> returned = REFUND_JOBS
                 .forceIndex("ix_refund_jobs_provider_state")
-                .straightJoin(PAYMENT_REFUNDS)
-                .on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID), REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
-        return transactions.read(sql -> select(sql, returned, PAYMENT_REFUNDS.RETURNED_AT.between(since, until), true));
+                .straightJoin(OUTFLOWS)
+                .on(Outflows.IS_BOOKING, REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
+        return transactions.read(sql -> select(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
     /** What is absent of the refund with this id. */
     List<Absent> of(DSLContext sql, String providerRefundId) {
-        Table<?> bookings = REFUND_JOBS.join(PAYMENT_REFUNDS).on(REFUND_JOBS.ID.eq(PAYMENT_REFUNDS.JOB_ID));
+        Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.IS_BOOKING);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
         return Stream.of(false, true)
                 .flatMap(isReturn -> select(sql, bookings, which, isReturn).stream())
@@ -76,30 +76,31 @@ record AbsentRefunds(Transactions transactions, Content account) {
     }
 
     private List<Absent> select(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
-        Field<Instant> bookedAt = isReturn ? PAYMENT_REFUNDS.RETURNED_AT : PAYMENT_REFUNDS.COMPLETED_AT;
+        Field<Instant> bookedAt = isReturn ? OUTFLOWS.REVERSED_AT : OUTFLOWS.BOOKED_AT;
+        Stream<Status> showing = isReturn
+                ? Stream.of(Status.FAILED, Status.RETURNED)
+                : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
         return sql.select(
-                        PAYMENT_REFUNDS.PROVIDER_REFUND_ID,
+                        OUTFLOWS.REFERENCE,
                         REFUND_JOBS.SCOPE,
                         REFUND_JOBS.OPERATION_KEY,
                         REFUND_JOBS.PAYMENT_ID,
                         REFUND_JOBS.STATE,
-                        PAYMENT_REFUNDS.AMOUNT_MINOR,
-                        PAYMENT_REFUNDS.CURRENCY,
+                        DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.coalesce(OUTFLOWS.CURRENCY, REFUND_JOBS.CURRENCY),
                         bookedAt)
                 .from(bookings)
-                .where(which, bookedAt.isNotNull())
+                .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
                 .andNotExists(DSL.selectOne()
                         .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
                         .straightJoin(SETTLEMENT_FILES)
                         .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
-                        .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(PAYMENT_REFUNDS.PROVIDER_REFUND_ID))
+                        .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
                         .and(SettlementFiles.counts(account))
-                        .and(
-                                isReturn
-                                        ? SETTLEMENT_LINES.STATUS.ne(SettlementLine.Status.SUCCEEDED.word())
-                                        : DSL.noCondition()))
+                        .and(SETTLEMENT_LINES.STATUS.in(
+                                showing.map(Status::word).toList())))
                 .orderBy(bookedAt)
                 .fetch(row -> new Absent(
                         row.value1(),

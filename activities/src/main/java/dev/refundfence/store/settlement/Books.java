@@ -1,24 +1,22 @@
 package dev.refundfence.store.settlement;
 
-import static dev.refundfence.schema.Tables.OUTSIDE_MONEY;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.schema.tables.records.OutsideMoneyRecord;
-import dev.refundfence.store.evidence.ObservationLog;
-import dev.refundfence.store.payment.OutsideMoney;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Table;
@@ -36,7 +34,7 @@ record Books(DSLContext sql, String provider, String account) {
      *
      * @param operationKey null for a refund that was made outside
      * @param providerRefundId null while it is unknown
-     * @param state as in {@code refund_jobs}; for one made outside also {@code reported} or {@code unconfirmed}
+     * @param state as in {@code refund_jobs}; for one made outside also {@code reported}
      * @param amount what was booked, else what was ordered
      * @param bookedAt null unless it was booked
      */
@@ -47,9 +45,14 @@ record Books(DSLContext sql, String provider, String account) {
             @Nullable String providerRefundId,
             String state,
             Money amount,
-            @Nullable Instant bookedAt) {}
+            @Nullable Instant bookedAt) {
 
-    /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else by a proof of failure, else among those made outside. */
+        Statement.InBooks shown() {
+            return new Statement.InBooks(scope, operationKey, paymentId, state, amount);
+        }
+    }
+
+    /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else among the outflows. */
     Map<String, Refund> of(List<SettlementLine> lines) {
         Map<String, Refund> found = jobs(
                 REFUND_JOBS.PROVIDER_REFUND_ID,
@@ -74,64 +77,50 @@ record Books(DSLContext sql, String provider, String account) {
                 found.putIfAbsent(line.providerRefundId(), refund);
             }
         }
-        jobs(
-                        PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
-                        ObservationLog.failures(provider, account),
-                        left.stream().map(SettlementLine::providerRefundId).collect(Collectors.toSet()))
-                .forEach(found::putIfAbsent);
-        outside(left).forEach(found::putIfAbsent);
+        byOutflow(left).forEach(found::putIfAbsent);
         return found;
     }
 
-    private Map<String, Refund> outside(List<SettlementLine> lines) {
+    private Map<String, Refund> byOutflow(List<SettlementLine> lines) {
         Map<String, Money> amounts = new HashMap<>();
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
-        Map<String, Refund> found = new HashMap<>();
-        List<String> ours = new ArrayList<>();
-        sql.select(OUTSIDE_MONEY.fields())
-                .from(OUTSIDE_MONEY.forceIndex("ix_outside_money_reference"))
-                .straightJoin(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(OUTSIDE_MONEY.SCOPE), PAYMENTS.PAYMENT_ID.eq(OUTSIDE_MONEY.PAYMENT_ID))
-                .where(OUTSIDE_MONEY.REFERENCE.in(amounts.keySet()))
-                .and(OUTSIDE_MONEY.KIND.eq(OutsideMoney.Kind.REFUND.word()))
-                .and(PAYMENTS.PROVIDER.eq(provider))
-                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account))
-                // An entry that was corrected to another payment is reversed, and must not hide the right one.
-                .orderBy(DSL.field(OUTSIDE_MONEY.STATE.eq(OutsideMoney.State.REVERSED.word())))
-                .fetchInto(OUTSIDE_MONEY)
-                .forEach(row -> {
-                    if (row.getState().equals(OutsideMoney.State.OURS.word())) {
-                        ours.add(row.getReference());
-                    } else {
-                        found.putIfAbsent(
-                                row.getReference(),
-                                refund(row, Objects.requireNonNull(amounts.get(row.getReference()))));
-                    }
-                });
-        // A look-up has shown our key, but our refund has the provider's id only once it is booked.
-        found.putAll(jobs(
-                PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
-                PROVIDER_OBSERVATIONS
-                        .forceIndex("ix_provider_observations_refund_id")
-                        .straightJoin(REFUND_JOBS)
-                        .on(REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID))
-                        .and(PROVIDER_OBSERVATIONS.PROVIDER.eq(provider))
-                        .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account)),
-                ours));
+        Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
+        Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
+        // Our refund has the provider's id only once it is booked or pending.
+        Map<String, Refund> found = jobs(
+                OUTFLOWS.REFERENCE,
+                outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
+                amounts.keySet());
+        // A row that only a line of a failure has made adds nothing to that line.
+        outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
+                .filter(row -> row.getScope() != null && (row.getCountedAt() != null || row.getProven() != null))
+                .forEach(row -> found.putIfAbsent(
+                        row.getReference(), refund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
         return found;
     }
 
-    private static Refund refund(OutsideMoneyRecord row, Money inFile) {
-        boolean isBooked = row.getState().equals(OutsideMoney.State.BOOKED.word());
-        boolean isReversed = row.getState().equals(OutsideMoney.State.REVERSED.word());
+    /** The outflows that have these ids, by their id. Their payments need not be registered. */
+    Map<String, OutflowsRecord> outflows(Outflow.Kind kind, Collection<String> references) {
+        if (references.isEmpty()) {
+            return Map.of();
+        }
+        return sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
+                .where(Outflows.ofAccount(provider, account, kind), OUTFLOWS.REFERENCE.in(references))
+                .fetchInto(OUTFLOWS)
+                .intoMap(OUTFLOWS.REFERENCE);
+    }
+
+    /** An outflow of a registered payment, as one that was made outside. */
+    static Refund refund(OutflowsRecord row, Money inFile) {
+        Outflow outflow = Outflows.of(row);
         return new Refund(
                 row.getScope(),
                 null,
                 row.getPaymentId(),
                 row.getReference(),
-                isBooked ? "succeeded" : isReversed ? "failed" : row.getState(),
-                row.getAmountMinor() == null ? inFile : new Money(row.getAmountMinor(), row.getCurrency()),
-                isBooked ? row.getCountedAt() : null);
+                outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed",
+                Objects.requireNonNullElse(outflow.amount(), inFile),
+                outflow.isConfirmed() ? row.getCountedAt() : null);
     }
 
     /** Whether one of the lines' payments is registered. */
@@ -157,12 +146,10 @@ record Books(DSLContext sql, String provider, String account) {
                         REFUND_JOBS.PAYMENT_ID,
                         REFUND_JOBS.PROVIDER_REFUND_ID,
                         REFUND_JOBS.STATE,
-                        DSL.coalesce(PAYMENT_REFUNDS.AMOUNT_MINOR, REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.coalesce(PAYMENT_REFUNDS.CURRENCY, REFUND_JOBS.CURRENCY),
-                        PAYMENT_REFUNDS.COMPLETED_AT)
+                        DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY),
+                        DSL.when(REFUND_JOBS.MOVED_MINOR.isNotNull(), REFUND_JOBS.CLOSED_AT))
                 .from(jobs)
-                .leftJoin(PAYMENT_REFUNDS)
-                .on(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID))
                 .where(REFUND_JOBS.PROVIDER.eq(provider))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account))
                 .and(column.in(values))

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param here its lines in this file, in their order; not empty
  * @param everywhere its lines in all files of the account, this one included
  * @param books null if the books do not have it
+ * @param counts whether an outflow with its id lowers a payment's balance
  */
-record ComparedRefund(List<SettlementLine> here, List<SettlementLine> everywhere, Books.@Nullable Refund books) {
+record ComparedRefund(
+        List<SettlementLine> here, List<SettlementLine> everywhere, Books.@Nullable Refund books, boolean counts) {
 
     /** Null if file and books agree. */
     @Nullable
@@ -41,9 +43,7 @@ record ComparedRefund(List<SettlementLine> here, List<SettlementLine> everywhere
     /** Whether there is a difference that is not settled. A return is settled unless the books still count the refund. */
     boolean isOpen() {
         DifferenceKind difference = difference();
-        return difference == DifferenceKind.CAME_BACK
-                ? isBooked() && books != null && books.state().equals("succeeded")
-                : difference != null;
+        return difference == DifferenceKind.CAME_BACK ? counts : difference != null;
     }
 
     /** Whether the books have a booking under this very id. */
@@ -80,16 +80,6 @@ record ComparedRefund(List<SettlementLine> here, List<SettlementLine> everywhere
     /** The line that a statement shows: one with another amount, else the first. */
     SettlementLine shown() {
         return here.stream().filter(this::hasOtherAmount).findFirst().orElse(here.getFirst());
-    }
-
-    /** All that an explanation of the difference rests on. It is the same in every file's statement. */
-    String facts() {
-        return everywhere.stream()
-                        .map(line -> line.status() + " " + line.amount() + " " + line.entry())
-                        .distinct()
-                        .sorted()
-                        .toList()
-                + " " + (books == null ? "" : books.amount());
     }
 
     /** Overlapping files, and a provider's different reports, repeat the same entry. */

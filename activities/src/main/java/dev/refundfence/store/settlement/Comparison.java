@@ -4,9 +4,12 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -16,41 +19,83 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
 
-/** Puts each refund of a stored file next to its lines in the account's other files, and next to the books. */
+/** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to the books. */
 record Comparison(Transactions transactions, SettlementFile file) {
 
     // Nearly every line is the only payout of a refund that is booked with its amount. The server adds those up as
     // line 0, and returns each other line. This is only a short cut: ComparedRefund would find no difference either.
     private static final String SORT_OUT = """
             SELECT IF(j.state = 'succeeded' AND l.status = 'succeeded'
-                    AND r.amount_minor = l.amount_minor AND r.currency = l.currency AND (l.at IS NULL OR l.at >= ?)
+                    AND j.moved_minor = l.amount_minor AND COALESCE(j.moved_currency, j.currency) = l.currency
+                    AND (l.at IS NULL OR l.at >= ?)
                     AND NOT EXISTS (SELECT 1 FROM settlement_lines o FORCE INDEX (ix_settlement_lines_refund)
                         WHERE o.provider_refund_id = l.provider_refund_id AND (o.file_id <> l.file_id OR o.line <> l.line)
                         AND (o.file_id = l.file_id OR o.status <> l.status OR o.entry <> l.entry)),
                 0, l.line) AS to_compare,
-                l.currency, COUNT(*), SUM(l.amount_minor), MIN(r.completed_at), MIN(l.provider_refund_id), MAX(l.line)
+                l.currency, COUNT(*), SUM(l.amount_minor), MIN(j.closed_at), MIN(l.provider_refund_id), MAX(l.line)
             FROM (SELECT * FROM settlement_lines FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY line LIMIT ?) l
             LEFT JOIN refund_jobs j FORCE INDEX (uk_refund_jobs_provider_refund_id)
                 ON j.provider = ? AND j.provider_account = ? AND j.provider_refund_id = l.provider_refund_id
-            LEFT JOIN payment_refunds r ON r.job_id = j.id
             GROUP BY to_compare, l.currency""";
 
     /** Refunds of one currency about which file and books agree. */
     record Agreeing(String currency, Statement.Sum sum, Instant firstBooking) {}
 
     /** Consecutive lines of the file. {@code linesDone} counts them and all before. */
-    record Batch(List<Agreeing> agreeing, List<ComparedRefund> others, long lastLine, long linesDone) {}
+    record Batch(List<Agreeing> agreeing, Compared others, long lastLine, long linesDone) {}
+
+    /** Lines of a refund and of a dispute are kept apart, even if they have the same id. */
+    record Compared(List<ComparedRefund> refunds, List<ComparedDispute> disputes) {
+
+        static final Compared NONE = new Compared(List.of(), List.of());
+
+        /** Those whose first line is in this range. What has lines in several batches belongs to the first. */
+        Compared beginning(long after, long upTo) {
+            Predicate<List<SettlementLine>> within =
+                    here -> here.getFirst().line() > after && here.getFirst().line() <= upTo;
+            return new Compared(
+                    refunds.stream()
+                            .filter(refund -> within.test(refund.here()))
+                            .toList(),
+                    disputes.stream()
+                            .filter(dispute -> within.test(dispute.here()))
+                            .toList());
+        }
+    }
+
+    /** The lines of refunds, or of disputes, by their id. */
+    private record Lines(Map<String, List<SettlementLine>> here, Map<String, List<SettlementLine>> everywhere) {
+
+        Lines() {
+            this(new LinkedHashMap<>(), new LinkedHashMap<>());
+        }
+
+        void add(SettlementLine line, boolean isHere) {
+            everywhere
+                    .computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
+                    .add(line);
+            if (isHere) {
+                here.computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
+                        .add(line);
+            }
+        }
+
+        List<SettlementLine> of(String id) {
+            return everywhere.getOrDefault(id, List.of());
+        }
+    }
 
     /**
      * Passes on each refund of the file once. No transaction is open meanwhile. Lines from before {@code since}, which may
      * be null, are never among the agreeing ones.
      */
     void forEachBatch(@Nullable Instant since, Consumer<Batch> action) {
-        Batch batch = new Batch(List.of(), List.of(), 0, 0);
+        Batch batch = new Batch(List.of(), Compared.NONE, 0, 0);
         while (true) {
             Batch before = batch;
             batch = transactions.read(sql -> next(sql, before, Objects.requireNonNullElse(since, Instant.EPOCH)));
@@ -79,12 +124,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
                 linesDone += rows.getLong(3);
                 lastLine = Math.max(lastLine, rows.getLong(7));
             } while (rows.next());
-            // A refund with lines in several batches belongs to the batch of its first line.
-            List<ComparedRefund> others = ids.isEmpty()
-                    ? List.of()
-                    : of(sql, ids).stream()
-                            .filter(refund -> refund.here().getFirst().line() > before.lastLine())
-                            .toList();
+            Compared others = ids.isEmpty() ? Compared.NONE : of(sql, ids).beginning(before.lastLine(), lastLine);
             return new Batch(agreeing, others, lastLine, linesDone);
         };
         return Objects.requireNonNullElse(
@@ -101,10 +141,10 @@ record Comparison(Transactions transactions, SettlementFile file) {
                 before);
     }
 
-    /** The refunds with these ids that the file has. */
-    List<ComparedRefund> of(DSLContext sql, List<String> providerRefundIds) {
-        Map<String, List<SettlementLine>> here = new LinkedHashMap<>();
-        Map<String, List<SettlementLine>> everywhere = new LinkedHashMap<>();
+    /** The refunds and disputes with these ids that the file has. */
+    Compared of(DSLContext sql, List<String> providerRefundIds) {
+        Lines refunds = new Lines();
+        Lines disputes = new Lines();
         sql.select(SETTLEMENT_LINES.fields())
                 .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
                 .straightJoin(SETTLEMENT_FILES)
@@ -114,23 +154,43 @@ record Comparison(Transactions transactions, SettlementFile file) {
                 .orderBy(SETTLEMENT_LINES.LINE)
                 .forEach(row -> {
                     SettlementLine line = line(row);
-                    everywhere
-                            .computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
-                            .add(line);
-                    if (row.get(SETTLEMENT_LINES.FILE_ID) == file.id()) {
-                        here.computeIfAbsent(line.providerRefundId(), id -> new ArrayList<>())
-                                .add(line);
-                    }
+                    (line.status().isOfDispute() ? disputes : refunds)
+                            .add(line, row.get(SETTLEMENT_LINES.FILE_ID) == file.id());
                 });
-        Map<String, Books.Refund> books = new Books(
-                        sql, file.content().provider(), file.content().account())
-                .of(everywhere.values().stream().flatMap(List::stream).toList());
-        return here.entrySet().stream()
-                .map(refund -> new ComparedRefund(
-                        refund.getValue(),
-                        everywhere.getOrDefault(refund.getKey(), List.of()),
-                        books.get(refund.getKey())))
-                .toList();
+        Books books = new Books(sql, file.content().provider(), file.content().account());
+        return new Compared(refunds(books, refunds), disputes(books, disputes));
+    }
+
+    private static List<ComparedRefund> refunds(Books books, Lines lines) {
+        Map<String, Books.Refund> found = books.of(
+                lines.everywhere().values().stream().flatMap(List::stream).toList());
+        Map<String, OutflowsRecord> outflows =
+                books.outflows(Outflow.Kind.REFUND, lines.here().keySet());
+        List<ComparedRefund> compared = new ArrayList<>();
+        lines.here().forEach((id, here) -> {
+            OutflowsRecord row = outflows.get(id);
+            boolean counts =
+                    row != null && row.getScope() != null && Outflows.of(row).counts();
+            compared.add(new ComparedRefund(here, lines.of(id), found.get(id), counts));
+        });
+        return compared;
+    }
+
+    private static List<ComparedDispute> disputes(Books books, Lines lines) {
+        Map<String, OutflowsRecord> outflows =
+                books.outflows(Outflow.Kind.DISPUTE, lines.here().keySet());
+        List<ComparedDispute> compared = new ArrayList<>();
+        lines.here().forEach((id, here) -> {
+            OutflowsRecord row = outflows.get(id);
+            compared.add(new ComparedDispute(
+                    here,
+                    lines.of(id),
+                    row == null ? null : Outflows.of(row),
+                    row == null || row.getScope() == null
+                            ? null
+                            : Books.refund(row, here.getFirst().amount()).shown()));
+        });
+        return compared;
     }
 
     private static SettlementLine line(Record row) {

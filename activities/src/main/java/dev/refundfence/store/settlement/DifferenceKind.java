@@ -2,7 +2,7 @@ package dev.refundfence.store.settlement;
 
 import java.util.Locale;
 
-/** The ways in which a settlement file and the books can differ about one refund, the most urgent first. */
+/** The ways in which a settlement file and the books can differ about one refund or dispute, the most urgent first. */
 public enum DifferenceKind {
     TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
     OTHER_AMOUNT(
@@ -12,6 +12,10 @@ public enum DifferenceKind {
             "Came back",
             "The refund failed or was returned, so the customer may still be owed the money."
                     + " It is open while our books still count the refund."),
+    CHARGEBACK(
+            "Chargeback",
+            "The file shows a chargeback, or its reversal, that the provider has not confirmed to us. If it stays, see the"
+                    + " dispute in the provider's dashboard, and confirm or dismiss it on the payment's page."),
     NOT_IN_BOOKS(
             "In the file, not in the books",
             "The provider shows a refund that we do not know, or that did not succeed in our books. Search the provider's dashboard for its id to see who made it."),

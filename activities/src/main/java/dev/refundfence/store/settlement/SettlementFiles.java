@@ -6,6 +6,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.schema.tables.records.SettlementFilesRecord;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -62,7 +63,7 @@ public final class SettlementFiles {
 
     /** Does nothing if another request has just inserted the same file. */
     private static void insert(DSLContext sql, Content content, String operator) {
-        sql.insertInto(SETTLEMENT_FILES)
+        int inserted = sql.insertInto(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.PROVIDER, content.provider())
                 .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
                 .set(SETTLEMENT_FILES.SHA256, content.sha256())
@@ -77,6 +78,16 @@ public final class SettlementFiles {
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
                 .onDuplicateKeyIgnore()
                 .execute();
+        if (inserted > 0) {
+            OperatorActions.record(
+                    sql,
+                    new OperatorActions.Action(
+                            operator,
+                            OperatorActions.Kind.IMPORT_SETTLEMENT,
+                            null,
+                            content.provider() + ", " + content.name(),
+                            content.overruled() == null ? null : "taken although " + content.overruled()));
+        }
     }
 
     /** Null if there is no such file. */
@@ -166,9 +177,11 @@ public final class SettlementFiles {
     public void compare(SettlementFile file, Consumer<RefundKey> wake) {
         EvidenceSource source =
                 new EvidenceSource(file.content().provider(), file.content().account(), false);
+        // A dispute that was won can still be lost.
+        EvidenceSource ofDisputes = new EvidenceSource(source.provider(), source.account(), false, false);
         new Comparison(transactions, file).forEachBatch(null, batch -> {
             List<SettlementLine> others = new ArrayList<>();
-            for (ComparedRefund refund : batch.others()) {
+            for (ComparedRefund refund : batch.others().refunds()) {
                 for (SettlementLine line : refund.evidence()) {
                     if (!refund.isOurs()) {
                         others.add(line);
@@ -178,6 +191,9 @@ public final class SettlementFiles {
                 }
             }
             inbox.storeUnmatched(source, others);
+            for (ComparedDispute dispute : batch.others().disputes()) {
+                dispute.evidence().forEach(line -> inbox.storeChargeback(ofDisputes, line.reported()));
+            }
             transactions.write(
                     sql -> progress(sql, file.id(), batch.linesDone(), SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });

@@ -63,7 +63,7 @@ public record Statement(
     public record Count(String name, String title, String advice, long count, long open, long notListed) {}
 
     /**
-     * A difference about one refund.
+     * A difference about one refund, or about one dispute, whose id is then the {@code providerRefundId}.
      *
      * @param name a {@link DifferenceKind#word}
      * @param open false if it is explained, not due yet, or a return that the books have too

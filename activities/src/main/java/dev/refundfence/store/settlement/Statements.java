@@ -8,6 +8,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.settlement.AbsentRefunds.Absent;
@@ -61,16 +62,18 @@ public final class Statements {
         new Comparison(transactions, file).forEachBatch(since, batch -> {
             batch.agreeing().forEach(tally::add);
             List<Difference> found = new ArrayList<>();
-            for (ComparedRefund refund : batch.others()) {
-                if (since != null
-                        && refund.here().stream()
-                                .allMatch(line -> line.at() != null && line.at().isBefore(since))) {
+            for (ComparedRefund refund : batch.others().refunds()) {
+                if (isBefore(refund.here(), since)) {
                     tally.leaveOut();
                 } else {
                     tally.add(refund);
                     difference(refund).forEach(found::add);
                 }
             }
+            batch.others().disputes().stream()
+                    .filter(dispute -> !isBefore(dispute.here(), since))
+                    .flatMap(Statements::difference)
+                    .forEach(found::add);
             explained(file.content(), found).forEach(tally::add);
         });
         Instant own = since == null ? periodFrom(file, tally.firstBooking()) : since;
@@ -94,6 +97,12 @@ public final class Statements {
                     later -> tally.addAfterLastRow(later.size()));
         }
         return tally.statement(file, now, from, until(file));
+    }
+
+    private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
+        return since != null
+                && lines.stream()
+                        .allMatch(line -> line.at() != null && line.at().isBefore(since));
     }
 
     private static void add(Tally tally, Absent refund, Instant periodFrom) {
@@ -124,18 +133,20 @@ public final class Statements {
         Content account = file.content();
         return transactions.write(sql -> {
             Instant dueBefore = DatabaseClock.read(sql).minus(delay);
-            Optional<Difference> seen = Stream.concat(
-                            new Comparison(transactions, file)
-                                    .of(sql, List.of(providerRefundId)).stream().flatMap(Statements::difference),
+            Comparison.Compared inFile = new Comparison(transactions, file).of(sql, List.of(providerRefundId));
+            Optional<Difference> seen = Stream.of(
+                            inFile.refunds().stream().flatMap(Statements::difference),
+                            inFile.disputes().stream().flatMap(Statements::difference),
                             absent(file).of(sql, providerRefundId).stream()
                                     .map(refund -> difference(refund, dueBefore)))
+                    .flatMap(differences -> differences)
                     .filter(difference ->
                             difference.open() && difference.digest().equals(digest))
                     .findFirst();
             if (seen.isEmpty()) {
                 return false;
             }
-            sql.insertInto(SETTLEMENT_EXPLANATIONS)
+            int inserted = sql.insertInto(SETTLEMENT_EXPLANATIONS)
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER, account.provider())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT, account.account())
                     .set(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID, providerRefundId)
@@ -146,6 +157,14 @@ public final class Statements {
                     .set(SETTLEMENT_EXPLANATIONS.AT, DatabaseClock.NOW)
                     .onDuplicateKeyIgnore()
                     .execute();
+            if (inserted > 0) {
+                String detail = String.join(
+                        ", ", account.provider(), providerRefundId, seen.get().name());
+                OperatorActions.record(
+                        sql,
+                        new OperatorActions.Action(
+                                operator, OperatorActions.Kind.EXPLAIN_DIFFERENCE, null, detail, reason));
+            }
             dismissOrphans(sql, account, providerRefundId, operator, reason);
             return true;
         });
@@ -196,25 +215,42 @@ public final class Statements {
 
     private static Stream<Difference> difference(ComparedRefund refund) {
         DifferenceKind kind = refund.difference();
-        if (kind == null) {
-            return Stream.empty();
-        }
-        SettlementLine line = refund.shown();
         Books.Refund books = refund.books();
-        InBooks inBooks = books == null
-                ? null
-                : new InBooks(books.scope(), books.operationKey(), books.paymentId(), books.state(), books.amount());
-        return Stream.of(new Difference(
+        InBooks inBooks = books == null ? null : books.shown();
+        return kind == null
+                ? Stream.empty()
+                : Stream.of(difference(kind, refund.isOpen(), refund.shown(), refund.everywhere(), inBooks));
+    }
+
+    private static Stream<Difference> difference(ComparedDispute dispute) {
+        return Stream.ofNullable(dispute.difference())
+                .map(kind ->
+                        difference(kind, true, dispute.here().getFirst(), dispute.everywhere(), dispute.inBooks()));
+    }
+
+    /** An explanation rests on the lines of all files, so it holds in every file's statement. */
+    private static Difference difference(
+            DifferenceKind kind,
+            boolean open,
+            SettlementLine shown,
+            List<SettlementLine> everywhere,
+            @Nullable InBooks inBooks) {
+        List<String> facts = everywhere.stream()
+                .map(line -> line.status() + " " + line.amount() + " " + line.entry())
+                .distinct()
+                .sorted()
+                .toList();
+        return new Difference(
                 kind.word(),
-                refund.isOpen(),
-                line.providerRefundId(),
-                digest(kind, refund.facts()),
+                open,
+                shown.providerRefundId(),
+                digest(kind, facts + " " + (inBooks == null ? "" : inBooks.amount())),
                 false,
-                line.line(),
-                line.amount(),
-                line.providerPaymentIds().stream().findFirst().orElse(null),
+                shown.line(),
+                shown.amount(),
+                shown.providerPaymentIds().stream().findFirst().orElse(null),
                 inBooks,
-                null));
+                null);
     }
 
     private static Difference difference(Absent refund, Instant dueBefore) {

@@ -42,6 +42,10 @@ final class StripeOrders {
             """.formatted(PROVIDER_KEY, status);
     }
 
+    static String failed(String reason) {
+        return "{\"failure_reason\":\"" + reason + "\"," + refund("failed").substring(1);
+    }
+
     static String error(String type, String code, String param) {
         return """
             {"error":{"type":"%s",%s"param":"%s","message":"private","request_log_url":"https://dashboard/req_1"}}\

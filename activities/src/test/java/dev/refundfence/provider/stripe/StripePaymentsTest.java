@@ -8,16 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRead.NoAnswer;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.PaymentRead.Shown;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.StopReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +96,84 @@ class StripePaymentsTest {
         assertThat(result.refunds()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "partial_capture_reversal, EXPLAINED, 0, FAILED",
+        "refund, EXPLAINED, 1, SUCCEEDED",
+        "'', UNEXPLAINED, 0, SUCCEEDED",
+        ", UNEXPLAINED, 0, SUCCEEDED"
+    })
+    void the_balance_transaction_tells_a_released_rest_from_a_refund(
+            String category, Refunds verdict, int reported, Status status) {
+        String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
+        String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
+        String intent = intent(10500, 1500, false);
+
+        PaymentResult result = read(0, intent, page(false, refund), transaction);
+
+        assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(result.refunds()).hasSize(reported);
+        assertThat(asked.getLast()).isEqualTo("/v1/balance_transactions/txn_1");
+        assertThat(found(refund, intent, page(false, refund), transaction)).isEqualTo(status);
+    }
+
+    @Test
+    void a_released_rest_is_found_as_failed() {
+        String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
+
+        assertThat(found(large, intent(25000, 16000, false))).isEqualTo(Status.FAILED);
+        assertThat(found(byHand("1000"), intent(10000, 1000, false), page(false, byHand("1000"))))
+                .isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void a_refund_that_is_not_shown_to_be_the_released_rest_is_found_as_it_appears() {
+        String rest = byHand("1000");
+        String intent = intent(10000, 1005, false);
+        String pending = rest.replace("succeeded", "pending");
+
+        assertThat(List.of(
+                        found(StripeOrders.refund("succeeded")),
+                        found(rest.replace("pi_1", "../x")),
+                        found(rest, null),
+                        found(rest, intent(10001, 1000, false)),
+                        found(rest, intent, null),
+                        found(rest, intent, page(false)),
+                        found(rest, intent, page(false, rest, byHand("5"))),
+                        found(rest, intent, page(true, byHand("5")), page(true, rest))))
+                .containsOnly(Status.SUCCEEDED);
+        assertThat(found(pending, intent, page(false, pending))).isEqualTo(Status.PENDING);
+        assertThat(found(rest.replace("succeeded", "failed"))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void the_list_after_a_lost_reply_does_not_report_the_released_rest() {
+        String list = page(false, byHand("5"), byHand("16000"));
+
+        assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
+        assertThat(lookedUp(list, null)).containsExactly("re_5", "re_16000");
+        assertThat(lookedUp(page(true, byHand("7")), list))
+                .as("no request is left")
+                .hasSize(3);
+    }
+
+    private List<String> lookedUp(String... bodies) {
+        return StripePayments.lookUp(order(null), 2, answering(bodies)).reports().stream()
+                .map(ProviderEvent::id)
+                .toList();
+    }
+
+    @Test
+    void a_follow_up_lists_any_total_above_zero_and_gives_no_new_hint() {
+        String failed = StripeOrders.failed("charge_for_pending_refund_disputed");
+
+        assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
+                        .refunds())
+                .map(event -> event.reply().hint())
+                .containsExactly(null, null);
+        assertThat(shown(read(-1, intent(9000, 0, false))).refunds()).isEqualTo(Refunds.EXPLAINED);
+    }
+
     @Test
     void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
         PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
@@ -113,7 +194,7 @@ class StripePaymentsTest {
     @CsvSource({
         "needs_response, true, [OPEN]",
         "lost, false, [LOST]",
-        "won, false, []",
+        "won, false, [WON]",
         "warning_needs_response, false, []"
     })
     void the_disputes_of_a_disputed_charge_are_listed(String status, boolean open, String reported) {
@@ -175,19 +256,35 @@ class StripePaymentsTest {
     }
 
     private PaymentResult read(long known, String... bodies) {
-        return readFrom(
-                known,
-                Stream.of(bodies)
-                        .<HttpResult>map(body -> new Replied(200, null, body))
-                        .toList());
+        return StripePayments.read(order(null), known, 2, answering(bodies));
     }
 
     private PaymentResult readFrom(long known, List<HttpResult> replies) {
+        return StripePayments.read(order(null), known, 2, answering(replies));
+    }
+
+    private Function<String, HttpResult> answering(List<HttpResult> replies) {
         asked.clear();
-        return StripePayments.read(order(null), known, 2, path -> {
+        return path -> {
             asked.add(path);
             return replies.get(asked.size() - 1);
-        });
+        };
+    }
+
+    /** A null body stands for a refusal. */
+    private Function<String, HttpResult> answering(String... bodies) {
+        return answering(Stream.of(bodies)
+                .<HttpResult>map(body -> body == null
+                        ? new Replied(403, null, error("invalid_request_error", "", ""))
+                        : new Replied(200, null, body))
+                .toList());
+    }
+
+    /** Finds the refund of the first body, and must use every body. */
+    private Status found(String... bodies) {
+        ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
+        assertThat(asked).hasSameSizeAs(bodies);
+        return result.reports().getFirst().refund().status();
     }
 
     private static Shown shown(PaymentResult result) {

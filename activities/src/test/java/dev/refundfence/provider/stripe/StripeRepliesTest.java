@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
@@ -19,6 +20,7 @@ import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.StopReason;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,12 +43,59 @@ class StripeRepliesTest {
     void every_status_is_what_stripe_says_it_is() {
         assertThat(sent(200, refund("succeeded"))).isEqualTo(new Succeeded("re_1"));
         assertThat(sent(200, refund("pending"))).isEqualTo(new Pending("re_1", "pending"));
-        assertThat(sent(200, refund("requires_action"))).isEqualTo(new Pending("re_1", "requires_action"));
+        assertThat(sent(200, refund("requires_action")))
+                .isEqualTo(new Pending("re_1", "waits for the customer's bank details"));
         assertThat(sent(200, refund("failed"))).isEqualTo(new Failed("re_1", "failed"));
         assertThat(lookedUp(200, refund("canceled"))).isEqualTo(new Failed("re_1", "canceled"));
         assertThat(lookedUp(200, refund("reversed"))).isEqualTo(new Unknown("unknown_status_reversed"));
         assertThat(lookedUp(200, refund("succeeded").replace("\"succeeded\"", "null")))
                 .isEqualTo(new Unknown("unknown_status_"));
+    }
+
+    @Test
+    void a_wait_for_bank_details_names_its_end_and_not_the_customer() {
+        String body = refund("requires_action").replace("\"created\"", """
+            "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
+            "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
+            """);
+        ProviderResult result = StripeReplies.toSend(order(null), new Replied(200, null, body));
+
+        assertThat(result.outcome())
+                .isEqualTo(new Pending("re_1", "waits for the customer's bank details until 2027-01-15T08:00:00Z"));
+        assertThat(result.toString()).doesNotContain("private");
+        assertThat(sent(200, body.replace(":\"display_details\"", ":\"a_new_action\"")))
+                .isEqualTo(new Pending("re_1", "requires_action"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400, charge_already_refunded, No., true",
+        "400, charge_disputed, No., true",
+        "400, refund_disputed_payment, No., true",
+        "400, amount_too_large, No., true",
+        "400, '', Charge ch_1 has already been refunded., true",
+        "400, a_new_code, Charge ch_1 has been charged back; cannot issue a refund., true",
+        "400, '', Refund amount ($15.00) is greater than unrefunded amount on charge ($5.00), true",
+        "400, '', This value must be greater than or equal to 1., false",
+        "400, charge_not_refundable, No., false",
+        "503, charge_already_refunded, No., false"
+    })
+    void a_refusal_that_says_that_money_has_left_is_a_hint(int status, String code, String message, boolean hint) {
+        String body = error("invalid_request_error", code, "").replace("private", message);
+
+        assertThat(StripeReplies.toSend(order(null), new Replied(status, null, body))
+                        .reply()
+                        .hint())
+                .isEqualTo(hint ? new PaymentHint(List.of("pi_1"), null) : null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"charge_for_pending_refund_disputed, true", "declined, false"})
+    void a_failure_because_of_a_dispute_is_a_hint(String reason, boolean hint) {
+        Replied failed = new Replied(200, null, StripeOrders.failed(reason));
+
+        assertThat(StripeReplies.toLookUp(order(null), failed).reply().hint())
+                .isEqualTo(hint ? new PaymentHint(List.of("pi_1", "ch_1"), null) : null);
     }
 
     @Test

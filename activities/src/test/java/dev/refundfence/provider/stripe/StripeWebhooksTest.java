@@ -13,10 +13,12 @@ import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.stripe.StripeWebhooks.StripeEvents;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.ReportedRefund;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -123,6 +125,68 @@ class StripeWebhooksTest {
 
         assertThat(event(body("charge.refunded", charge)).about().providerRefundId())
                 .isEqualTo("re_1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "charge.refunded, 9000, 500, 500",
+        "charge.updated, 9000, 500, 500",
+        "charge.captured, 25000, 16000, 0",
+        "charge.refunded, 25000, 16500, 500",
+        "charge.refunded, 25000, 500, 500",
+        "charge.captured, 25000, 0,"
+    })
+    void a_charge_hints_at_its_refunded_total_without_the_released_rest(
+            String type, long authorised, long refunded, Long total) {
+        assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
+                .isEqualTo(
+                        total == null
+                                ? new WebhookMessage.Ignored()
+                                : new WebhookMessage.Hinted(hint(new Money(total, "EUR"))));
+    }
+
+    @Test
+    void an_event_with_a_refund_carries_its_hint() {
+        String disputed = StripeOrders.failed("charge_for_pending_refund_disputed");
+
+        assertThat(List.of(
+                        body("charge.refunded", charge(9000, 2000, refund("succeeded"))),
+                        body("charge.refunded", charge(9000, 2000, disputed)),
+                        body("refund.failed", disputed),
+                        body("refund.created", refund("succeeded"))))
+                .map(body -> event(body).reply().hint())
+                .containsExactly(hint(new Money(2000, "EUR")), hint(null), hint(null), null);
+    }
+
+    @Test
+    void an_unreadable_dispute_is_a_hint_if_it_names_its_payment() {
+        String withoutId = "{\"payment_intent\":\"pi_1\",\"charge\":\"ch_1\"}";
+
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
+                .isEqualTo(new WebhookMessage.Hinted(hint(null)));
+        assertThat(event(body("charge.dispute.created", "{}")).reply().statusWord())
+                .isEqualTo("unreadable_dispute");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"x\":1", "\"status\":null", "\"status\":\"cancelled\"", "\"status\":\"paid\""})
+    void a_refund_with_the_status_of_an_old_version_is_reported_by_its_id(String status) {
+        String old = refund("old").replace("\"status\":\"old\"", status);
+
+        assertThat(event(body("charge.refund.updated", old)).refund())
+                .isEqualTo(new ReportedRefund(
+                        "re_1", List.of("pi_1", "ch_1"), new Money(1500, "EUR"), ReportedRefund.Status.UNKNOWN));
+    }
+
+    private static PaymentHint hint(Money refunded) {
+        return new PaymentHint(List.of("pi_1", "ch_1"), refunded);
+    }
+
+    private static String charge(long authorised, long refunded, String refunds) {
+        return """
+            {"object":"charge","id":"ch_1","payment_intent":"pi_1","currency":"eur","amount":%d,"amount_captured":9000,\
+            "amount_refunded":%d,"refunds":{"data":[%s]}}\
+            """.formatted(authorised, refunded, refunds);
     }
 
     @Test

@@ -44,11 +44,12 @@ class SchemaTest {
                 "UPDATE settlement_lines SET amount_minor = 1",
                 "DELETE FROM settlement_lines",
                 "DELETE FROM settlement_explanations",
-                "UPDATE provider_control_changes SET changed_by = 'me'",
-                "DELETE FROM provider_control_changes",
                 "DELETE FROM refund_jobs",
                 "DELETE FROM payments",
-                "UPDATE payment_refunds SET amount_minor = 1",
+                "DELETE FROM outflows",
+                "UPDATE cases SET digest = 'x'",
+                "UPDATE suspect_answers SET paid = TRUE",
+                "DELETE FROM suspect_answers",
                 "UPDATE payments SET provider_payment_id = 'x'",
                 "UPDATE payments SET captured_minor = 1",
                 "UPDATE refund_jobs SET amount_minor = 1",
@@ -117,6 +118,22 @@ class SchemaTest {
         String payment = store.payment();
         assertThatThrownBy(
                         () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
+                .isInstanceOf(StatementRefusedException.class)
+                .hasMessageContaining(check);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ck_outflows_kind|kind = 'gift'",
+                "ck_outflows_state|state = 'lost'",
+                "ck_outflows_amount|amount_minor = -1",
+                "ck_outflows_refund_has_its_payment|payment_id = NULL",
+            })
+    void check_of_an_outflow_refuses_an_impossible_row(String check, String change) {
+        long job = store.closedAsSucceeded().jobId();
+        assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
                 .isInstanceOf(StatementRefusedException.class)
                 .hasMessageContaining(check);
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
@@ -18,6 +17,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.ProviderObservationsRecord;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
@@ -135,9 +135,10 @@ class EvidenceInboxTest {
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 order -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
-        assertThat(stored(HINTING, event).wake()).isTrue();
+        assertThat(stored(HINTING, event).wake()).isFalse();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo("succeeded");
-        assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isEqualTo(1);
+        assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
+        assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookUpAt()).isNotNull();
     }
 
     @Test

@@ -73,7 +73,7 @@ class OrphanMatcherTest {
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
-        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
+        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
     }
 
     @Test
@@ -84,7 +84,7 @@ class OrphanMatcherTest {
         new EvidenceInbox(store.transactions).store(LEDGER, line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(sweeps.matchOrphans(10)).isEqualTo(1);
-        assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
+        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
     }
 
     @Test

@@ -12,11 +12,13 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class ClaimsTest {
@@ -132,6 +136,38 @@ class ClaimsTest {
         assertThat(paused.refund().dueIn())
                 .as("the longer it lasts")
                 .isBetween(Duration.ofMinutes(10), Duration.ofHours(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void refund_of_an_account_that_no_process_serves_reaches_review_after_its_time_limit(boolean sent) {
+        long job = sent ? unanswered() : store.accepted();
+        assertThat(turnAtAnotherAccount(job)).isEqualTo(RefundState.READY);
+
+        store.rows.goesBy(job, "25 HOUR");
+        store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 25 HOUR");
+
+        assertThat(turnAtAnotherAccount(job)).isEqualTo(RefundState.MANUAL_REVIEW);
+    }
+
+    private static long unanswered() {
+        Fence fence = store.sending();
+        store.writes.write(fence);
+        return fence.jobId();
+    }
+
+    /** Claims a refund that has been due for over an hour, and returns its state after the write. */
+    private static RefundState turnAtAnotherAccount(long job) {
+        store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
+        var holder = new Claims.Holder("worker-2", Duration.ofSeconds(30));
+        ClaimAnswer claim = new Claims(store.transactions, holder, provider -> "acct_other")
+                .claim(store.rows.key(job), UUID.randomUUID(), provider -> true);
+        var calls = new FencedCalls(
+                store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
+
+        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), order -> "request"))
+                .isEqualTo(new BeginAnswer.Refused(StopReason.WRONG_ACCOUNT));
+        return store.writes.write(claim.fence()).refund().state();
     }
 
     @Test

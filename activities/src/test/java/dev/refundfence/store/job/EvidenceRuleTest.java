@@ -8,7 +8,6 @@ import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
@@ -16,12 +15,10 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.StopReason;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ResolutionsTest;
+import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
@@ -59,13 +56,11 @@ class EvidenceRuleTest {
         "review, unknown, false, true",
         "review, unknown, true, false",
         "review, not_sent, true, false",
-        "succeeded, failed, false, true",
-        "succeeded, another succeeded, false, true",
-        "succeeded, changed, false, true",
+        "succeeded, failed, false, false",
+        "succeeded, changed, false, false",
         "succeeded, succeeded, true, false",
         "succeeded, another failed, true, false",
         "succeeded, declined, false, false",
-        "failed, succeeded, false, true",
         "failed, failed, true, false",
         "returned, succeeded, false, false"
     })
@@ -79,11 +74,11 @@ class EvidenceRuleTest {
             default -> store.returned(store.closedAsSucceeded().jobId());
         };
         RefundJobsRecord before = store.rows.job(job);
-        PaymentsRecord balance = store.rows.paymentOf(job);
+        StoredPayment balance = StoredPayment.of(store.rows.paymentOf(job));
 
         store.evidenceArrived(job, outcome(job, says), proof);
 
-        assertThat(store.rows.paymentOf(job)).isEqualTo(balance);
+        assertThat(StoredPayment.of(store.rows.paymentOf(job))).isEqualTo(balance);
         assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
         if (matters) {
             ClaimAnswer claim = store.claim(job);
@@ -99,7 +94,7 @@ class EvidenceRuleTest {
                 ? ProviderEvent.CHANGED
                 : OutcomeColumns.outcome(
                         says.replace("another ", ""),
-                        says.startsWith("another") ? "pr-another" : "pr-" + job,
+                        says.startsWith("another") ? "another-" + job : "pr-" + job,
                         "words",
                         null,
                         false);
@@ -160,10 +155,10 @@ class EvidenceRuleTest {
     }
 
     @Test
-    void closing_makes_hints_against_that_end_unread_again() {
+    void closing_leaves_a_hint_against_that_end_to_the_outflow() {
         Fence first = store.sending();
         long job = first.jobId();
-        long against = store.evidenceArrived(job, outcome(job, "failed"), false);
+        store.evidenceArrived(job, outcome(job, "failed"), false);
         store.evidenceArrived(job, outcome(job, "succeeded"), false);
         store.writes.write(first);
         assertThat(store.rows.unread(job)).isEmpty();
@@ -173,19 +168,10 @@ class EvidenceRuleTest {
                 .refund();
 
         assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(closed.dueIn()).isZero();
-        assertThat(store.rows.unread(job)).containsExactly(against);
-    }
-
-    @Test
-    void resolution_leaves_unread_what_contradicts_its_end() {
-        ExpectedVersion failure = store.closedAsFailed();
-        long job = failure.jobId();
-        store.evidenceArrived(job, outcome(job, "succeeded"), true);
-        long second = store.evidenceArrived(job, outcome(job, "another succeeded"), false);
-        store.resolutions.applyAlone(ResolutionsTest.proposal(failure, Resolution.CONFIRM_SUCCEEDED));
-        assertThat(store.rows.unread(job)).containsExactly(second);
-        assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
+        assertThat(closed.dueIn()).isNull();
+        assertThat(store.rows.unread(job)).isEmpty();
+        assertThat(store.rows.outflow("pr-" + job).getHint()).isEqualTo("failed");
+        assertThat(store.rows.outflow("pr-" + job).getNextLookUpAt()).isNotNull();
     }
 
     private static long waits(Fence fence) {

@@ -5,13 +5,13 @@ import static dev.refundfence.refund.NextAction.RECONCILE;
 import static dev.refundfence.refund.NextAction.SEND;
 import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
 import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -170,7 +170,7 @@ class FencedWritesTest {
         assertThat(applied.refund().providerRefundId()).isEqualTo("pr-" + job);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
-        assertThat(store.rows.count(PAYMENT_REFUNDS, job)).isEqualTo(1);
+        assertThat(store.rows.bookings(job)).isEqualTo(1);
         assertThat(store.rows.attempt(fence).getEndedAs()).isEqualTo(Cause.COMPLETED.word());
         assertThat(store.rows.job(job).getClosedAt()).isNotNull();
         assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.succeeded");
@@ -178,14 +178,30 @@ class FencedWritesTest {
 
     @Test
     void nothing_of_complete_stays_when_its_last_statement_fails() {
+        try (StoreFixture own = StoreFixture.on(store.server)) {
+            Fence fence = own.sending();
+            long job = fence.jobId();
+            own.asOwner("ALTER TABLE outbox_events ADD CONSTRAINT ck_no_success CHECK (type <> 'refund.succeeded')");
+
+            assertThatThrownBy(() -> own.write(fence, new Decision.Complete("pr-" + job)))
+                    .hasMessageContaining("ck_no_success");
+
+            assertThat(own.rows.job(job).getState()).isEqualTo("running");
+            assertThat(own.rows.bookings(job)).isZero();
+            assertThat(own.rows.paymentOf(job).getRefundedMinor()).isZero();
+        }
+    }
+
+    @Test
+    void complete_recounts_a_payment_whose_reservation_is_missing() {
         Fence fence = store.sending();
         store.rows.execute("UPDATE payments SET reserved_minor = 0 WHERE payment_id = '"
                 + store.rows.job(fence.jobId()).getPaymentId() + "'");
-        assertThatThrownBy(() -> Write.COMPLETE.by(fence))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("reservation");
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
-        assertThat(store.rows.count(PAYMENT_REFUNDS, fence.jobId())).isZero();
+
+        Write.COMPLETE.by(fence);
+
+        assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
+        assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
     }
 
     @Test

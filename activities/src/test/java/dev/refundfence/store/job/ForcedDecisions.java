@@ -2,7 +2,6 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
 
 /** Gives tests in other packages the package-private write that takes a decision instead of making one. */
@@ -11,10 +10,6 @@ public final class ForcedDecisions {
     private ForcedDecisions() {}
 
     public static WriteAnswer write(FencedWrites writes, Fence fence, Decision decision) {
-        return writes.write(fence, (refund, contract) -> decision, FencedWrites::decideClosed);
-    }
-
-    public static WriteAnswer write(FencedWrites writes, Fence fence, VerifyDecision decision) {
-        return writes.write(fence, FencedWrites::decideOpen, (refund, contract) -> decision);
+        return writes.write(fence, (refund, contract) -> decision);
     }
 }

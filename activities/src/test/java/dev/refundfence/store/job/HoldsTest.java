@@ -92,7 +92,7 @@ class HoldsTest {
     }
 
     @Test
-    void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_not_a_later_one() {
+    void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_is_a_suspect_of_a_later_one() {
         report(OPEN);
         assertThat(report(LOST)).containsExactly(job);
 
@@ -103,7 +103,8 @@ class HoldsTest {
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
-                .isInstanceOf(BeginAnswer.Begun.class);
+                .extracting("reason")
+                .isEqualTo(StopReason.REFUNDED_OUTSIDE);
     }
 
     @ParameterizedTest
@@ -111,10 +112,7 @@ class HoldsTest {
     void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
-                .change(
-                        StoreFixture.LEDGER,
-                        new ProviderControl.Change(true, null),
-                        new ProviderControl.By("ann", words.word()));
+                .change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, new ProviderControl.By("ann", words.word()));
         store.begin(fence, NextAction.SEND);
 
         RefundStatus refund = store.writes.write(fence).refund();
@@ -141,12 +139,9 @@ class HoldsTest {
     @Test
     void refund_that_no_longer_fits_goes_to_review_unsent() {
         Fence other = store.claimed(store.accepted(payment));
-        store.resolutions.applyAlone(new Proposal(
-                store.toReview(other),
-                Resolution.CONFIRM_SUCCEEDED,
-                new Proposal.Grounds("statement", "more moved"),
-                new Proposal.Moved("pr-more", 9_000L),
-                "ann"));
+        store.toReview(other);
+        store.decide(store.proposal(
+                other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.booking("pr-more", 9_000L)));
 
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);

@@ -137,6 +137,18 @@ class RateLimitedClaimsTest {
     }
 
     @Test
+    void look_up_of_an_outflow_takes_as_many_permits_as_a_claim() {
+        Instant start = store.transactions.read(DatabaseClock::read);
+        var limit = new RateLimitedClaims(
+                store.transactions, store.claims, Map.of(StoreFixture.LEDGER, ONE_CALL), any -> 2);
+
+        assertThat(limit.takeCall(StoreFixture.LEDGER)).isTrue();
+
+        assertThat(paidUntil()).isAfterOrEqualTo(start.plusSeconds(1_999));
+        assertThat(limit.takeCall(StoreFixture.LEDGER)).isFalse();
+    }
+
+    @Test
     void idle_instances_draw_little_and_leave_room_for_each_other() {
         long job = store.accepted();
         fast(instance(1_000), job);
@@ -156,7 +168,7 @@ class RateLimitedClaimsTest {
         new ProviderControls(store.transactions)
                 .change(
                         StoreFixture.LEDGER,
-                        new ProviderControl.Change(null, ONE_CALL),
+                        ProviderControl.Change.rateLimit(ONE_CALL),
                         new ProviderControl.By("ada", "too many calls"));
         RateLimitedClaims lanes = instance(1_000);
         assertThat(fast(lanes, store.accepted())).isEqualTo(CLAIMED);

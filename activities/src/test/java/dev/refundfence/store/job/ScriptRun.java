@@ -8,6 +8,7 @@ import dev.refundfence.model.Script.Outcome;
 import dev.refundfence.model.Script.Request;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
+import dev.refundfence.refund.ProviderContract.LookupPromise;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.TimeLimits;
 import dev.refundfence.store.StoreFixture;
@@ -106,7 +107,11 @@ final class ScriptRun implements AutoCloseable {
         TimeLimits usual = replays.timeLimits();
         TimeLimits patience = new TimeLimits(
                 usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
-        return new ProviderContract(key, replays.lookup(), patience, replays.wire(), replays.terms());
+        LookupPromise byKey = replays.lookup();
+        LookupPromise lookup = contract == Contract.NO_LOOK_UP
+                ? new LookupPromise(List.of(), byKey.visibilityDelay(), byKey.notFoundTimes(), byKey.notFoundSpan(), 3)
+                : byKey;
+        return new ProviderContract(key, lookup, patience, replays.wire(), replays.terms());
     }
 
     @Override

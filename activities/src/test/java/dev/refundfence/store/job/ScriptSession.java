@@ -13,6 +13,7 @@ final class ScriptSession {
     /** Longer than any script runs: a lease is over when a script says so. */
     static final Duration LEASE = Duration.ofMinutes(10);
 
+    final ProviderContract contract;
     final Claims claims;
     final FencedCalls calls;
     final FencedWrites writes;
@@ -21,12 +22,13 @@ final class ScriptSession {
     final Cancellations cancels;
 
     ScriptSession(Transactions transactions, ProviderContract contract) {
+        this.contract = contract;
         Claims.Holder holder = new Claims.Holder("worker-1", LEASE);
         claims = new Claims(transactions, holder, StoreFixture::account);
         calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
         writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
         events = new EvidenceInbox(transactions);
-        resolutions = new Resolutions(transactions, provider -> contract);
+        resolutions = new Resolutions(transactions, provider -> contract, StoreFixture.STAFF);
         cancels = new Cancellations(transactions);
     }
 }

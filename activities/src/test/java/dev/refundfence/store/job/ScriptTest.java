@@ -11,6 +11,7 @@ import dev.refundfence.model.Operation.Holder;
 import dev.refundfence.model.Script;
 import dev.refundfence.model.Snapshot;
 import dev.refundfence.model.WriteDecision;
+import dev.refundfence.refund.Outflow.State;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -75,19 +76,17 @@ class ScriptTest {
 
     // Random stories seldom get as far as the next two.
     @Test
-    void a_hint_of_a_return_is_read_after_an_operator_overrules_a_failure() {
+    void a_failure_that_an_operator_has_overruled_can_still_be_returned() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
                 new Operation.Write(sender, WriteDecision.FAIL),
                 new Operation.StoreEvent(Event.SUCCESS_PROOF),
-                new Operation.StoreEvent(Event.FAILURE_HINT),
-                new Operation.Resolve(
-                        new Operation.Version(RefundState.FAILED, 1), Resolution.CONFIRM_SUCCEEDED, false)));
+                new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false),
+                new Operation.StoreEvent(Event.FAILURE_PROOF)));
 
-        assertThat(after.refund().state()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(after.unread()).isEqualTo(Event.FAILURE_HINT.bit());
-        assertThat(after.refund().due()).isEqualTo(Due.NOW);
+        assertThat(after.refund().state()).isEqualTo(RefundState.RETURNED);
+        assertThat(after.books()).isEqualTo(new Snapshot.Books(0, 0, State.REVERSED, State.REVERSED, false));
     }
 
     @Test

@@ -11,21 +11,24 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.VerifyDecision;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Subject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -40,6 +43,10 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case Operation.Begin begin -> begin(begin.holder());
             case Operation.StoreResult hear -> hear(hear.holder(), hear.outcome());
             case Operation.Write write -> write(write);
+            case Operation.Look look -> {
+                refund.versions.put(look.version(), version());
+                yield "seen";
+            }
             case Operation.Resolve resolving -> resolve(resolving);
             case Operation.Cancel cancel ->
                 session.cancels.cancel(refund.key).getClass().getSimpleName();
@@ -86,18 +93,12 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     /** Applies the model's decision, and records what the real policy read and whether it would have booked. */
     private String write(Operation.Write write) {
         StringBuilder read = new StringBuilder();
-        WriteAnswer answer = session.writes.write(
-                fence(write.holder()),
-                (locked, contract) -> {
-                    read.append(
-                            reading(locked, FencedWrites.decideOpen(locked, contract) instanceof Decision.Complete));
-                    return decision(write.decision(), locked);
-                },
-                (locked, contract) -> {
-                    read.append(reading(
-                            locked, FencedWrites.decideClosed(locked, contract) instanceof VerifyDecision.Returned));
-                    return end(write.decision());
-                });
+        WriteAnswer answer = session.writes.write(fence(write.holder()), (locked, contract) -> {
+            // A transaction that has lost a deadlock runs again.
+            read.setLength(0);
+            read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
+            return decision(write.decision(), locked);
+        });
         return answer.result().word() + read;
     }
 
@@ -121,53 +122,35 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case LOOK_UP_NEXT -> new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why);
             case FAIL -> new Decision.Fail("card_gone");
             case REVIEW -> new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why);
-            case RETURN, AGREE, ALERT, PAID_TWICE, ASK_LATER, GIVE_UP ->
-                throw new IllegalArgumentException("no holder of an open refund writes " + resolve);
         };
     }
 
-    private static VerifyDecision end(WriteDecision resolve) {
-        return switch (resolve) {
-            case RETURN -> new VerifyDecision.Returned("account_closed");
-            case ALERT -> new VerifyDecision.Confirmed();
-            case AGREE -> new VerifyDecision.Refuted();
-            case PAID_TWICE -> new VerifyDecision.PaidTwice();
-            case ASK_LATER -> new VerifyDecision.Unconfirmed(Duration.ZERO);
-            case GIVE_UP -> new VerifyDecision.GivenUp();
-            case COMPLETE, SEND_NEXT, LOOK_UP_NEXT, FAIL, REVIEW ->
-                throw new IllegalArgumentException("no verify ends by " + resolve);
-        };
+    private String version() {
+        return session.resolutions.standing(new Subject.OfRefund(refund.key)).version();
     }
 
-    /** Looking up again needs no approval; everything else is checked at the proposal and again at the approval. */
+    /** What needs two operators is checked at the proposal and again at the approval. */
     private String resolve(Operation.Resolve resolving) {
         Resolution resolution = resolving.resolution();
-        Proposal.Moved moved = resolution == Resolution.CONFIRM_SUCCEEDED
-                ? new Proposal.Moved(refundId(resolving.anew()), null)
-                : null;
+        Proposal.Details details = resolution == Resolution.CONFIRM_SUCCEEDED
+                ? Proposal.Details.booking(refundId(resolving.anew()), null)
+                : Proposal.Details.NONE;
         // Unique text: identical text would be the same proposal, which the model does not represent.
         Proposal.Grounds grounds = new Proposal.Grounds("seen", "line " + UUID.randomUUID() + " of the script");
-        Proposal proposal = new Proposal(seen(resolving.version()), resolution, grounds, moved, "ann");
-        ResolutionAnswer answer = resolution == Resolution.LOOK_UP_AGAIN
-                ? session.resolutions.applyAlone(proposal)
-                : session.resolutions.propose(proposal);
+        String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
+        ResolutionAnswer answer = session.resolutions.propose(
+                new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
+                Resolutions.Manner.SINGLY);
         if (answer instanceof ResolutionAnswer.AwaitingApproval waiting) {
-            answer = session.resolutions.approve(waiting.id(), "bob");
+            String effect = new Reviews(store.transactions)
+                    .proposals(List.of(waiting.id()))
+                    .getFirst()
+                    .effect();
+            answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.Manner.SINGLY);
         }
-        return switch (answer) {
-            case ResolutionAnswer.OtherMoneyMoved other -> "other money moved";
-            case ResolutionAnswer.LookUpFirst first -> "look up first";
-            case ResolutionAnswer.ProviderUnknown unknown -> "provider unknown";
-            case ResolutionAnswer.Applied a -> "applied";
-            case ResolutionAnswer.ReviewChanged c -> "review changed";
-            case ResolutionAnswer.TooEarly e -> "too early";
-            case ResolutionAnswer.KeyTooOld o -> "key too old";
-            case ResolutionAnswer.AlreadyApplied a -> a.toString();
-            case ResolutionAnswer.AwaitingApproval w -> w.toString();
-            case ResolutionAnswer.Ambiguous a -> a.toString();
-            case ResolutionAnswer.OwnResolution o -> o.toString();
-            case ResolutionAnswer.NotFound n -> n.toString();
-        };
+        return answer instanceof ResolutionAnswer.Refused refused
+                ? refused.obstacle().name()
+                : AnswerWord.of(answer);
     }
 
     private String tell(Operation.StoreEvent tell) {
@@ -178,7 +161,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         ? CallOutcome.SUCCEEDED
                         : CallOutcome.FAILED);
         InboxAnswer answer = session.events.store(
-                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof),
+                new EvidenceInbox.EvidenceSource(
+                        StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof, session.contract.isFailureFinal()),
                 new ProviderEvent(
                         refund.id + "-" + event,
                         new ProviderEvent.About(refund.providerKey, null),
@@ -196,9 +180,11 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 store.rows.execute("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND" + job
                         + " AND lease_until IS NOT NULL");
             case CLAIM ->
-                store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR" + attempts);
+                store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 30 MINUTE" + attempts
+                        + " AND ended_as IS NULL");
             case FLIGHT ->
-                store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL 2 HOUR" + attempts);
+                store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL 2 HOUR,"
+                        + " claimed_at = claimed_at - INTERVAL 2 HOUR" + attempts);
             case KEY ->
                 store.rows.execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL 30 HOUR" + job);
             case RETRY_AFTER ->
@@ -216,11 +202,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return holder.kind() == ClaimKind.SEND ? NextAction.SEND : NextAction.RECONCILE;
     }
 
-    private ExpectedVersion seen(Operation.Version look) {
-        return new ExpectedVersion(refund.id, look.state(), new Attempt(look.attempt()));
-    }
-
     private String refundId(boolean anew) {
-        return (anew ? "second-" : "pr-") + refund.id;
+        return refund.providerRefundId(anew);
     }
 }

@@ -1,7 +1,8 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.PAYMENT_REFUNDS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -11,8 +12,10 @@ import dev.refundfence.model.CallOutcome;
 import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Due;
 import dev.refundfence.model.Event;
+import dev.refundfence.model.Operation;
 import dev.refundfence.model.Snapshot;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Outflow.State;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -37,8 +40,11 @@ import org.jspecify.annotations.Nullable;
 final class ScriptedRefund {
     private static final long AMOUNT = 1_500;
 
-    private static final Field<Integer> BUSINESS_ROWS =
-            DSL.field(DSL.selectCount().from(PAYMENT_REFUNDS).where(PAYMENT_REFUNDS.JOB_ID.eq(REFUND_JOBS.ID)));
+    private static final Field<Integer> DIFFERENCES =
+            DSL.field(DSL.selectCount().from(CASES).where(CASES.JOB_ID.eq(REFUND_JOBS.ID), CASES.OUTFLOW_ID.isNull()));
+
+    /** The digest that an operator saw at each look. */
+    final Map<Operation.Version, String> versions = new ConcurrentHashMap<>();
 
     final long id;
     final RefundKey key;
@@ -60,6 +66,10 @@ final class ScriptedRefund {
         return claims.computeIfAbsent(number, any -> UUID.randomUUID());
     }
 
+    String providerRefundId(boolean anew) {
+        return (anew ? "second-" : "pr-") + id;
+    }
+
     void told(Event event, long observation) {
         events.put(observation, event);
     }
@@ -71,7 +81,7 @@ final class ScriptedRefund {
     /** Runs after every operation, so it uses few queries. */
     private Snapshot standing(DSLContext sql) {
         Record row = sql.select(REFUND_JOBS.fields())
-                .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, BUSINESS_ROWS, DatabaseClock.NOW)
+                .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, DIFFERENCES, DatabaseClock.NOW)
                 .from(REFUND_JOBS)
                 .join(PAYMENTS)
                 .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
@@ -81,6 +91,11 @@ final class ScriptedRefund {
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .fetch(this::claim);
+        Map<String, State> outflows = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.STATE)
+                .from(OUTFLOWS)
+                .where(OUTFLOWS.SCOPE.eq(row.get(REFUND_JOBS.SCOPE)))
+                .and(OUTFLOWS.PAYMENT_ID.eq(row.get(REFUND_JOBS.PAYMENT_ID)))
+                .fetchMap(OUTFLOWS.REFERENCE, outflow -> State.of(outflow.value2()));
         return new Snapshot(
                 new Snapshot.Refund(
                         RefundState.of(row.get(REFUND_JOBS.STATE)),
@@ -93,7 +108,9 @@ final class ScriptedRefund {
                 new Snapshot.Books(
                         amounts(row.get(PAYMENTS.RESERVED_MINOR)),
                         amounts(row.get(PAYMENTS.REFUNDED_MINOR)),
-                        row.get(BUSINESS_ROWS)),
+                        outflows.getOrDefault(providerRefundId(false), State.REVERSED),
+                        outflows.getOrDefault(providerRefundId(true), State.REVERSED),
+                        row.get(DIFFERENCES) > 0),
                 unread(sql),
                 given);
     }

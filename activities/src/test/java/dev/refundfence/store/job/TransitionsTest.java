@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundTransitions;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.review.PaidAnotherWayTest;
 import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,14 +88,14 @@ class TransitionsTest {
             case REVIEW -> reviewed(store.sending());
             case CANCELLED -> cancelled(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
-            case LOOK_UP_AGAIN -> resolved(Resolution.LOOK_UP_AGAIN, store.inReview());
-            case SEND_AGAIN -> resolved(Resolution.SEND_AGAIN, store.inReview());
-            case CONFIRM_NOTHING_MOVED -> resolved(Resolution.CONFIRM_NOTHING_MOVED, store.inReview());
-            case CONFIRM_SUCCEEDED ->
-                row.from() == RefundState.FAILED
-                        ? confirmedAfterFailure(store.closedAsFailed())
-                        : resolved(Resolution.CONFIRM_SUCCEEDED, store.inReview());
-            case PAID_ANOTHER_WAY -> PaidAnotherWayTest.paid(store, row.from());
+            case LOOK_UP_AGAIN, SEND_AGAIN ->
+                decided(store.inReview().jobId(), Resolution.of(row.cause().word()), Details.NONE);
+            case BOTH_OWED -> bothOwed();
+            case CONFIRM_SUCCEEDED -> booked(row.from());
+            case CONFIRM_NOTHING_MOVED ->
+                decided(withoutItsMoney(row.from()), Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+            case PAID_ANOTHER_WAY -> paidAnotherWay(row.from());
+            case ALREADY_PAID -> alreadyPaid(in(row.from()));
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
     }
@@ -98,17 +105,99 @@ class TransitionsTest {
         return job;
     }
 
-    private static long confirmedAfterFailure(ExpectedVersion failure) {
-        store.evidenceArrived(failure.jobId(), new ProviderOutcome.Succeeded("pr-" + failure.jobId()), true);
-        return resolved(Resolution.CONFIRM_SUCCEEDED, failure);
+    /** A refund in that state, none of whose sends is in doubt. */
+    private static long in(RefundState state) {
+        long job = switch (state) {
+            case MANUAL_REVIEW -> reviewed(store.held());
+            case SUCCEEDED -> store.closedAsSucceeded().jobId();
+            case FAILED -> store.closedAsFailed().jobId();
+            case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
+            case CANCELLED -> cancelled(store.accepted());
+            case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+        };
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
     }
 
-    private static long resolved(Resolution resolution, ExpectedVersion seen) {
-        Proposal.Moved moved =
-                resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved("pr-" + seen.jobId(), null) : null;
-        store.resolutions.applyAlone(
-                new Proposal(seen, resolution, new Proposal.Grounds("ticket 7", "seen there"), moved, "ann"));
-        return seen.jobId();
+    private static long booked(RefundState from) {
+        long job = in(from);
+        String id = "another-" + job;
+        if (from.isClosed()) {
+            store.evidenceArrived(job, new ProviderOutcome.Succeeded(id), true);
+        }
+        if (from == RefundState.SUCCEEDED) {
+            store.returned(job);
+        }
+        return decided(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(id, null));
+    }
+
+    /** A refund in review, or a closed one whose caller heard of a payment that does not count for it. */
+    private static long withoutItsMoney(RefundState state) {
+        if (state == RefundState.SUCCEEDED) {
+            // Operators book an id that turns out to be a refund of another payment.
+            long job = booked(RefundState.MANUAL_REVIEW);
+            prove(job, "another-" + job, store.payment(), Status.SUCCEEDED);
+            return job;
+        }
+        long job = in(state);
+        if (state.isClosed()) {
+            prove(alreadyPaid(job), "outside-" + job, store.rows.job(job).getPaymentId(), Status.FAILED);
+        }
+        return job;
+    }
+
+    private static long paidAnotherWay(RefundState from) {
+        if (from != RefundState.SUCCEEDED) {
+            return decided(in(from), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+        }
+        // A transfer is offered, the provider pays after all, and then that money comes back.
+        long job = store.inReview().jobId();
+        store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
+        store.toReview(store.claimed(job));
+        store.resolutions.propose(
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.writes.write(store.claimed(job));
+        var payment =
+                new Subject.OfPayment(StoreFixture.SHOP, store.rows.job(job).getPaymentId());
+        Standing standing = store.resolutions.standing(payment);
+        store.decide(new Proposal(
+                payment,
+                standing.version(),
+                Resolution.CONFIRM_OUTFLOW,
+                Details.ofOutflow(standing.outflows().getFirst().id()),
+                new Proposal.Grounds("the bank statement", "seen there"),
+                "ann"));
+        return decided(store.returned(job), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+    }
+
+    private static long alreadyPaid(long job) {
+        return decided(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspectOf(job)));
+    }
+
+    private static long bothOwed() {
+        long job = store.accepted();
+        suspectOf(job);
+        Fence fence = store.claimed(job);
+        store.begin(fence, NextAction.SEND);
+        store.writes.write(fence);
+        return decided(job, Resolution.BOTH_OWED, Details.NONE);
+    }
+
+    /** Makes a refund outside, and returns the id of its outflow. */
+    private static long suspectOf(long job) {
+        prove(job, "outside-" + job, store.rows.job(job).getPaymentId(), Status.SUCCEEDED);
+        return store.rows.outflow("outside-" + job).getId();
+    }
+
+    private static void prove(long job, String id, String payment, Status status) {
+        Reports.prove(
+                store, new ReportedRefund(id, List.of("debit-" + payment), Jobs.amount(store.rows.job(job)), status));
+    }
+
+    private static long decided(long job, Resolution resolution, Details details) {
+        assertThat(store.decide(store.proposal(job, resolution, details))).isInstanceOf(ResolutionAnswer.Applied.class);
+        return job;
     }
 
     private static long refused() {

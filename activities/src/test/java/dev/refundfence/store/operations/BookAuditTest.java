@@ -9,6 +9,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
@@ -74,12 +75,35 @@ class BookAuditTest {
     void booking_that_differs_from_its_success_is_named() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
-        store.asOwner("UPDATE payment_refunds SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
+        store.asOwner("UPDATE outflows SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
         assertThat(books.differences())
                 .contains(new BookDifference("refunded_minor", "payment shop/" + payment, 1_400, 1_500))
                 .extracting(BookDifference::what)
-                .contains("payment_refunds");
-        store.asOwner("UPDATE payment_refunds SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
+                .contains("number of cases");
+        store.asOwner("UPDATE outflows SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
+    }
+
+    @Test
+    void outflow_that_names_a_missing_refund_is_named() {
+        long job = completed().jobId();
+        store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
+
+        assertThat(books.differences())
+                .contains(new BookDifference("outflows", "job " + -job, 0, 1_500))
+                .extracting(BookDifference::what)
+                .contains("outside_minor", "number of irregular outflows", "number of cases");
+        store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
+    }
+
+    @Test
+    void open_case_is_counted_and_is_no_difference() {
+        long job = store.closedAsFailed().jobId();
+        int before = books.openCases();
+
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+
+        assertThat(books.openCases()).isEqualTo(before + 1);
+        assertThat(books.differences()).isEmpty();
     }
 
     @Test

@@ -3,10 +3,8 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
@@ -153,44 +151,6 @@ class OverdueRefundsTest {
         assertThat(found).containsExactly(key(free));
     }
 
-    private List<RefundKey> sweptForEvidence(int limit) {
-        return sweeps.contradicted(limit, Duration.ofSeconds(30)).stream()
-                .map(overdue -> overdue.refund().key())
-                .toList();
-    }
-
-    private long doubted(String since) {
-        ExpectedVersion success = store.closedAsSucceeded();
-        store.evidenceArrived(success.jobId(), new Failed("pr-" + success.jobId(), "bounced"), false);
-
-        moveEvidence(success.jobId(), since);
-        return success.jobId();
-    }
-
-    // The application's own user may not change such a row, so the row is taken off and written again.
-    private void moveEvidence(long job, String since) {
-        List<Long> unread = store.rows.unread(job);
-        store.rows.execute("DELETE FROM unread_evidence WHERE job_id = " + job);
-        unread.forEach(id -> store.rows.execute("INSERT INTO unread_evidence (observation_id, job_id, since) VALUES ("
-                + id + ", " + job + ", UTC_TIMESTAMP(6) - INTERVAL " + since + ")"));
-    }
-
-    @Test
-    void closed_refund_that_is_contradicted_for_long_is_swept() {
-        long closed = doubted("31 SECOND");
-        doubted("20 SECOND");
-        assertThat(sweptForEvidence(10)).containsExactly(key(closed));
-        assertThat(sweptForEvidence(10)).as("it was woken just now").isEmpty();
-    }
-
-    @Test
-    void closed_refund_that_is_held_is_swept_when_its_lease_is_over() {
-        long closed = store.claimed(doubted("1 HOUR")).jobId();
-        assertThat(sweptForEvidence(10)).isEmpty();
-        store.rows.leaseIsOver(closed);
-        assertThat(sweptForEvidence(10)).containsExactly(key(closed));
-    }
-
     @Test
     void review_that_evidence_has_reopened_is_overdue_like_any_other_refund() {
         long job = store.reopened(store.inReview().jobId());
@@ -226,14 +186,5 @@ class OverdueRefundsTest {
         return sweeps.overdue(10, Duration.ofSeconds(30)).stream()
                 .map(OverdueRefunds.Overdue::unanswered)
                 .toList();
-    }
-
-    @Test
-    void evidence_that_a_look_up_did_not_confirm_waits_for_the_next_look_up() {
-        long closed = doubted("1 HOUR");
-        store.rows.changeTime(closed, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 MINUTE");
-        assertThat(sweptForEvidence(10)).isEmpty();
-        store.rows.isDue(closed);
-        assertThat(sweptForEvidence(10)).containsExactly(key(closed));
     }
 }

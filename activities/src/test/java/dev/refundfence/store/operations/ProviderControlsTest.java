@@ -1,7 +1,7 @@
 package dev.refundfence.store.operations;
 
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.schema.Tables.PROVIDER_CONTROL_CHANGES;
+import static dev.refundfence.store.operations.ProviderControls.ProviderControl.Change.PAUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -12,6 +12,7 @@ import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
@@ -20,8 +21,10 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import dev.refundfence.store.query.AuditLog;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,8 +34,6 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class ProviderControlsTest {
     private static final By ADA = new By("ada", "the provider asked for it");
-    private static final Change PAUSE = new Change(true, null);
-    private static final Change RESUME = new Change(false, null);
 
     static StoreFixture store;
 
@@ -74,18 +75,60 @@ class ProviderControlsTest {
         assertThat(paused.changedBy()).isEqualTo("ada");
         assertThat(why(job)).isEqualTo("paused: the provider asked for it");
 
-        assertThat(switches.change(StoreFixture.LEDGER, RESUME, new By("bob", "it is back"))
+        assertThat(switches.change(StoreFixture.LEDGER, Change.resume(paused.changedAt()), new By("bob", "it is back"))
                         .pauseReason())
                 .isNull();
         assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
-        assertThat(changes(StoreFixture.LEDGER)).endsWith("ada: the provider asked for it", "bob: it is back");
+        assertThat(changes(StoreFixture.LEDGER))
+                .endsWith(
+                        "ada pause ledger: the provider asked for it",
+                        "bob resume ledger, paused by ada: the provider asked for it: it is back");
+    }
+
+    @Test
+    void resume_of_an_earlier_pause_or_of_none_changes_nothing() {
+        ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
+        ProviderControl again = switches.change("ledger-six", PAUSE, new By("bob", "it pays twice"));
+
+        assertThat(switches.change("ledger-six", new Change(false, 5.0, seen.changedAt()), ADA))
+                .isNull();
+        assertThat(switches.change("ledger-six", Change.resume(null), ADA)).isNull();
+
+        assertThat(switches.of("ledger-six")).isEqualTo(again);
+        assertThat(changes("ledger-six")).hasSize(2);
+    }
+
+    @Test
+    void resume_waits_for_a_pause_that_is_being_stored_and_leaves_it() {
+        Change resume =
+                Change.resume(switches.change("ledger-seven", PAUSE, ADA).changedAt());
+
+        try (var pausing = Paused.at(PausePoint.BEFORE_COMMIT, () -> switches.change("ledger-seven", PAUSE, ADA))) {
+            var resuming = CompletableFuture.supplyAsync(() -> switches.change("ledger-seven", resume, ADA));
+            Blocked.untilWaiting(store, resuming);
+            pausing.goOn();
+            assertThat(resuming.join()).isNull();
+        }
+    }
+
+    @Test
+    void repeated_resume_is_recorded_once() {
+        Change resume =
+                Change.resume(switches.change("ledger-eight", PAUSE, ADA).changedAt());
+        ProviderControl resumed = switches.change("ledger-eight", resume, ADA);
+
+        assertThat(switches.change("ledger-eight", resume, ADA)).isEqualTo(resumed);
+        assertThat(changes("ledger-eight")).hasSize(2);
     }
 
     private static List<String> changes(String provider) {
-        return store.transactions.read(sql -> sql.selectFrom(PROVIDER_CONTROL_CHANGES)
-                .where(PROVIDER_CONTROL_CHANGES.PROVIDER.eq(provider))
-                .orderBy(PROVIDER_CONTROL_CHANGES.ID)
-                .fetch(row -> row.getChangedBy() + ": " + row.getReason()));
+        var all = new AuditLog.Filter(null, null, null, null, null);
+        return new AuditLog(store.transactions)
+                .page(all, null, 100).reversed().stream()
+                        .filter(entry -> entry.detail() != null && (entry.detail() + ",").startsWith(provider + ","))
+                        .map(entry ->
+                                entry.operator() + " " + entry.action() + " " + entry.detail() + ": " + entry.reason())
+                        .toList();
     }
 
     @Test
@@ -101,15 +144,15 @@ class ProviderControlsTest {
 
     @Test
     void rate_limit_and_pause_are_changed_independently() {
-        switches.change("ledger-two", new Change(null, 12.5), ADA);
+        switches.change("ledger-two", Change.rateLimit(12.5), ADA);
         ProviderControl both = switches.change("ledger-two", PAUSE, ADA);
-        assertThat(switches.change("ledger-two", new Change(null, 9.0), new By("bob", "less is enough")))
+        assertThat(switches.change("ledger-two", Change.rateLimit(9.0), new By("bob", "less is enough")))
                 .as("who paused, and since when")
                 .extracting(ProviderControl::changedBy, ProviderControl::changedAt)
                 .containsExactly("ada", both.changedAt());
         assertThat(both.callsPerSecond()).isEqualTo(12.5);
         assertThat(both.sendsPaused()).isTrue();
-        assertThat(switches.change("ledger-two", new Change(null, 3.0), ADA).sendsPaused())
+        assertThat(switches.change("ledger-two", Change.rateLimit(3.0), ADA).sendsPaused())
                 .isTrue();
     }
 
@@ -215,17 +258,15 @@ class ProviderControlsTest {
         assertThat(switches.of("ledger-four").sendsPaused()).isFalse();
         assertThat(switches.of("ledger-four").changedBy()).isEqualTo("ada");
         assertThat(changes("ledger-four"))
-                .containsExactly("refund-fence: database_changed", "ada: the provider asked for it");
+                .containsExactly(
+                        "ada resume ledger-four, paused by refund-fence: database_changed: the provider asked for it");
         // A look that began before the adoption comes too late to pause.
         assertThat(server.pauseIfNew("ledger-four")).isFalse();
     }
 
     @Test
     void adoption_leaves_an_operators_pause_whatever_its_words() {
-        switches.change(
-                "ledger-five",
-                new ProviderControl.Change(true, null),
-                new ProviderControl.By("ann", "database_changed"));
+        switches.change("ledger-five", PAUSE, new ProviderControl.By("ann", "database_changed"));
 
         server.adopt(ADA);
 

@@ -1,12 +1,18 @@
 package dev.refundfence.store.query;
 
+import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.store.review.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.store.review.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.operations.DeskSessions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
@@ -15,12 +21,16 @@ import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.AuditLog.Entry;
 import dev.refundfence.store.query.AuditLog.Filter;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ReviewFixture;
 import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.settlement.SettlementFile;
+import dev.refundfence.store.settlement.SettlementFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +43,7 @@ class AuditLogTest {
     private static StoreFixture store;
     private static AuditLog log;
     private static String approvedKey;
+    private static String transferredFrom;
 
     @BeforeAll
     static void act() {
@@ -40,26 +51,59 @@ class AuditLogTest {
         log = new AuditLog(store.transactions);
         ExpectedVersion review = store.inReview();
         approvedKey = store.rows.key(review.jobId()).operationKey().value();
-        Proposal.Grounds grounds = new Proposal.Grounds("statement 5", "it is there");
-        var waiting = (ResolutionAnswer.AwaitingApproval) store.resolutions.propose(
-                new Proposal(review, Resolution.CONFIRM_SUCCEEDED, grounds, new Proposal.Moved("pr-x", 1_400L), "ann"));
-        store.resolutions.approve(waiting.id(), "bob");
-        store.resolutions.applyAlone(new Proposal(store.inReview(), Resolution.LOOK_UP_AGAIN, grounds, null, "ann"));
+        resolve(review.jobId());
+        decideRequests();
+        importTwice();
         changeControls();
         dismissOrphans();
         redriveTwice(review.jobId());
-        store.rows.execute(
-                "INSERT INTO handled_returns VALUES (" + store.accepted() + ", 'cy', 'told her', UTC_TIMESTAMP(6))");
+        new WorkList(store.transactions)
+                .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new DeskSessions(store.transactions, store.transactions).start("s1", "bob");
         new ServerIdentity(store.transactions).adopt(new By("bob", "restored"));
+        store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
+                + " WHERE action = 'dismiss_orphan'");
+    }
+
+    private static void resolve(long job) {
+        ReviewFixture desk = new ReviewFixture(store);
+        Proposal booking = store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-x", 1_400L));
+        long id = desk.waiting(booking);
+        // A repetition and a refusal leave no entry.
+        desk.propose(booking);
+        store.approve(id, "ann");
+        store.approve(id, "bob");
+        store.approve(id, "cleo");
+        desk.apply(desk.proposal(desk.inReview(), LOOK_UP_AGAIN));
+        transferredFrom = store.payment();
+        Proposal transfer = desk.proposal(transferredFrom, RECORD_TRANSFER, new Details(null, 700L, null, null, null));
+        store.resolutions.reject(desk.waiting(transfer), "not made", "bob");
+    }
+
+    private static void decideRequests() {
+        Approvals approvals = new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
+        RefundRequest owed = StoreFixture.request(store.payment(), 900);
+        RefundRequest mistaken = StoreFixture.request(store.payment(), 800);
+        store.acceptances.accept(owed, "ann");
+        approvals.approve(owed.key(), approvals.waiting(owed.key()).digest(), "bob");
+        store.acceptances.accept(mistaken, "ann");
+        approvals.reject(mistaken.key(), approvals.waiting(mistaken.key()).digest(), "not owed", "bob");
+    }
+
+    private static void importTwice() {
+        SettlementFiles files = new SettlementFiles(store.transactions);
+        var content = new SettlementFile.Content(
+                "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty");
+        files.begin(content, "cy");
+        files.begin(content, "bob");
     }
 
     private static void changeControls() {
         ProviderControls controls = new ProviderControls(store.transactions);
         controls.pauseBecause("by itself", "stripe");
-        controls.change("ledger", new Change(true, null), new By("ann", "incident"));
-        controls.change("ledger", new Change(null, 2.5), new By("bob", "slower"));
-        controls.change("ledger", new Change(false, null), new By("bob", "over"));
+        controls.change("ledger", Change.PAUSE, new By("ann", "incident"));
+        controls.change("ledger", Change.rateLimit(2.5), new By("bob", "slower"));
+        controls.change("ledger", Change.resume(controls.of("ledger").changedAt()), new By("bob", "over"));
     }
 
     private static void dismissOrphans() {
@@ -96,12 +140,19 @@ class AuditLogTest {
     void every_action_of_a_person_is_listed_and_none_of_the_application() {
         assertThat(lines(ALL))
                 .containsExactly(
-                        "ann propose_resolution confirm_succeeded: it is there",
-                        "bob approve_resolution confirm_succeeded: it is there",
-                        "ann resolve look_up_again: it is there",
+                        "ann propose_resolution confirm_succeeded: seen there",
+                        "bob approve_resolution confirm_succeeded: seen there",
+                        "ann resolve look_up_again: seen there",
+                        "ann propose_resolution record_transfer: seen there",
+                        "bob reject_resolution record_transfer: not made",
+                        "ann ask null: null",
+                        "bob approve_refund null: null",
+                        "ann ask null: null",
+                        "bob reject_refund null: not owed",
+                        "cy import_settlement ledger, may.csv: taken although it is empty",
                         "ann pause ledger: incident",
                         "bob set_rate_limit ledger, 2.5 calls a second: slower",
-                        "bob resume ledger, 2.5 calls a second: over",
+                        "bob resume ledger, paused by ann: incident: over",
                         "cy dismiss_orphan ledger, re_9000001: by hand",
                         "cy dismiss_orphan ledger, re_9000002: by hand",
                         "ann redrive refund.succeeded e1: it is back",
@@ -126,7 +177,7 @@ class AuditLogTest {
     void entries_are_filtered_by_person_action_refund_and_time() {
         List<Entry> all = log.page(ALL, null, 100);
         assertThat(lines(new Filter("bob", "resume", null, null, null)))
-                .containsExactly("bob resume ledger, 2.5 calls a second: over");
+                .containsExactly("bob resume ledger, paused by ann: incident: over");
         assertThat(log.page(new Filter(null, null, approvedKey, null, null), null, 100))
                 .extracting(Entry::action)
                 .containsExactly("redrive", "redrive", "approve_resolution", "propose_resolution");
@@ -146,7 +197,22 @@ class AuditLogTest {
     void confirmation_shows_the_amount_that_it_books_and_its_evidence() {
         Entry proposal = log.page(ALL, null, 100).getLast();
         assertThat(proposal.amount()).isEqualTo(new Money(1_400, "EUR"));
-        assertThat(proposal.evidence()).isEqualTo("statement 5");
+        assertThat(proposal.evidence()).isEqualTo("the dashboard");
+    }
+
+    @Test
+    void decision_about_a_payment_names_the_payment_and_its_own_amount() {
+        assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
+                .extracting(Entry::scope, Entry::operationKey, Entry::paymentId, Entry::amount)
+                .containsExactly(tuple("shop", null, transferredFrom, new Money(700, "EUR")));
+    }
+
+    @Test
+    void every_action_about_a_refund_shows_an_amount() {
+        assertThat(log.page(ALL, null, 100))
+                .filteredOn(entry -> entry.operationKey() != null)
+                .extracting(entry -> entry.amount().minor())
+                .containsExactly(1_500L, 1_500L, 1_500L, 800L, 800L, 900L, 900L, 1_500L, 1_400L, 1_400L);
     }
 
     @Test

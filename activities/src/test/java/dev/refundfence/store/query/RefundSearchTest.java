@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RefundSearchTest {
     private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
     private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
-    private static final String TABLES = " FROM refund_jobs j LEFT JOIN payment_refunds b ON b.job_id = j.id WHERE ";
+    private static final String TABLES =
+            " FROM refund_jobs j LEFT JOIN (SELECT job_id, booked_at FROM outflows) b ON b.job_id = j.id WHERE ";
 
     private static StoreFixture store;
     private static RefundSearch search;
@@ -48,9 +49,13 @@ class RefundSearchTest {
                     TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n - IF(n % 3 = 0, 20, 0) MINUTE, '2026-03-01', '2026-03-01'
                 FROM numbers""");
         store.rows.execute("""
-                INSERT INTO payment_refunds (job_id, scope, payment_id, amount_minor, currency, provider_refund_id, completed_at)
-                SELECT id, scope, payment_id, amount_minor - id % 2, IF(id % 500 = 1, 'USD', currency), provider_refund_id,
-                    DATE(created_at) + INTERVAL id % 30 HOUR
+                UPDATE refund_jobs SET moved_minor = amount_minor - id % 2, moved_currency = IF(id % 500 = 1, 'USD', NULL),
+                    closed_at = DATE(created_at) + INTERVAL id % 30 HOUR
+                WHERE state = 'succeeded'""");
+        store.rows.execute("""
+                INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, source, state,
+                    booked_at)
+                SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id, 'send', 'confirmed', closed_at
                 FROM refund_jobs WHERE state = 'succeeded'""");
         store.rows.execute("""
                 INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency,
@@ -156,14 +161,13 @@ class RefundSearchTest {
                         "created_at" + second.formatted("created_at")),
                 Arguments.of(
                         new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
-                        "completed_at" + second.formatted("completed_at")),
+                        "booked_at" + second.formatted("booked_at")),
                 Arguments.of(
                         new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null),
                         "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
                 Arguments.of(
                         new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY),
-                        "j.amount_minor = 1500 AND j.currency = 'EUR' AND completed_at"
-                                + second.formatted("completed_at")),
+                        "j.amount_minor = 1500 AND j.currency = 'EUR' AND booked_at" + second.formatted("booked_at")),
                 Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
                 Arguments.of(text("pi_kioskpay-3"), "j.scope = 'kiosk' AND j.payment_id = 'pay-3'"));
     }
@@ -171,7 +175,7 @@ class RefundSearchTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
     void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
-        String order = filter.givenBack() && filter.text() == null ? "completed_at DESC, id DESC" : "id DESC";
+        String order = filter.givenBack() && filter.text() == null ? "booked_at DESC, id DESC" : "id DESC";
         List<String> expected = store.transactions.read(
                 sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY " + order)
                         .getValues(0, String.class));
@@ -192,14 +196,14 @@ class RefundSearchTest {
     @Test
     void quick_sums_are_whole_or_missing() {
         assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY)))
-                .containsExactlyInAnyOrderElementsOf(plainSums("DATE(completed_at) = '2026-03-02'"));
+                .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));
         assertThat(search.quickSums(new RefundFilter(null, Set.of(), null, null, null, true, null, null)))
                 .isNull();
     }
 
     private static List<RefundSearch.Sum> plainSums(String condition) {
-        return store.transactions.read(sql -> sql.fetch("SELECT COALESCE(b.currency, j.currency), state, COUNT(*),"
-                        + " SUM(COALESCE(b.amount_minor, j.amount_minor))" + TABLES + condition + " GROUP BY 1, 2")
+        return store.transactions.read(sql -> sql.fetch("SELECT COALESCE(moved_currency, j.currency), state, COUNT(*),"
+                        + " SUM(COALESCE(moved_minor, j.amount_minor))" + TABLES + condition + " GROUP BY 1, 2")
                 .map(row -> new RefundSearch.Sum(
                         row.get(0, String.class),
                         RefundState.of(row.get(1, String.class)),

@@ -1,15 +1,18 @@
 package dev.refundfence.store.query;
 
+import static dev.refundfence.store.review.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ExpectedVersion;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList.Item;
-import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ReviewFixture;
+import dev.refundfence.store.review.Subject;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +25,7 @@ class WorkListTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
+    private final ReviewFixture desk = new ReviewFixture(store);
     private final WorkList work = new WorkList(store.transactions);
 
     @Test
@@ -29,7 +33,7 @@ class WorkListTest {
         store.closedAsSucceeded();
         long review = store.inReview().jobId();
         ExpectedVersion proposed = store.inReview();
-        store.resolutions.propose(proposal(proposed, Resolution.LOOK_UP_AGAIN));
+        desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long returned = store.returned(store.closedAsSucceeded().jobId());
 
         assertThat(work.page(null, WorkList.Order.MONEY, 0, 10))
@@ -62,33 +66,55 @@ class WorkListTest {
 
     @Test
     void a_proposal_that_an_applied_one_replaced_waits_for_nobody() {
-        ExpectedVersion failed = store.closedAsFailed();
-        store.rows.sendsWereBegun(failed.jobId(), "2 HOUR");
-        store.resolutions.propose(proposal(failed, Resolution.PAID_ANOTHER_WAY));
-        var newer = (ResolutionAnswer.AwaitingApproval) store.resolutions.propose(new Proposal(
-                failed, Resolution.PAID_ANOTHER_WAY, new Proposal.Grounds("transfer 2", "closed"), null, "bob"));
-        store.resolutions.approve(newer.id(), "ann");
+        long job = desk.failed();
+        desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
+        desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
 
-        store.evidenceArrived(failed.jobId(), new ProviderOutcome.Succeeded("pr-late"), false);
+        store.evidenceArrived(job, new Succeeded("pr-late"), true);
 
-        assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_both_ways");
+        assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_twice");
     }
 
     @Test
     void item_says_who_proposed_it_and_whether_other_money_left_its_payment() {
         ExpectedVersion proposed = store.inReview();
-        store.resolutions.propose(proposal(proposed, Resolution.LOOK_UP_AGAIN));
+        desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
         store.accepted(store.rows.job(withSibling).getPaymentId());
         List<Item> items = work.page(null, WorkList.Order.CAUSE, 0, 10);
 
         assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(WorkList.PROPOSED);
-        assertThat(work.begunBy("ann", items)).containsExactly(proposed.jobId());
+        assertThat(work.begunBy("ann", items)).extracting(Item::id).containsExactly(proposed.jobId());
         assertThat(work.begunBy("bob", items)).isEmpty();
-        assertThat(work.withOtherMoney(items)).containsExactly(withSibling);
+        assertThat(work.withOtherMoney(items)).extracting(Item::id).containsExactly(withSibling);
     }
 
-    private static Proposal proposal(ExpectedVersion seen, Resolution resolution) {
-        return new Proposal(seen, resolution, new Proposal.Grounds("ticket", "why"), null, "ann");
+    @Test
+    void entries_of_payments_are_told_apart_by_who_proposed_them() {
+        String ofAnn = withProposal("ann");
+        String ofCleo = withProposal("cleo");
+        desk.outside(store.payment(), 10_200, true);
+        List<Item> items = work.page(null, WorkList.Order.AGE, 0, 10);
+
+        assertThat(items).extracting(Item::cause).containsExactly("proposed", "proposed", "exceeds_captured");
+        assertThat(work.begunBy("Ann", items)).extracting(Item::paymentId).containsExactly(ofAnn);
+        assertThat(work.begunBy("cleo", items)).extracting(Item::paymentId).containsExactly(ofCleo);
+        assertThat(work.withOtherMoney(items)).containsExactlyInAnyOrderElementsOf(items);
+    }
+
+    private String withProposal(String operator) {
+        String payment = store.payment();
+        Details hint = Details.ofOutflow(desk.outside(payment, 700, false));
+        desk.waiting(desk.proposal(new Subject.OfPayment(StoreFixture.SHOP, payment), DISMISS_OUTFLOW, hint, operator));
+        return payment;
+    }
+
+    @Test
+    void request_that_waits_for_its_approval_was_begun_by_who_asked() {
+        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
+        List<Item> items = work.page(null, WorkList.Order.AGE, 0, 10);
+
+        assertThat(work.begunBy("ann", items)).extracting(Item::cause).containsExactly("held_approval");
+        assertThat(work.begunBy("bob", items)).isEmpty();
     }
 }

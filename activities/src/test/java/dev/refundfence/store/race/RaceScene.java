@@ -3,19 +3,19 @@ package dev.refundfence.store.race;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.race.RaceStep.RaceManner;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.ResolutionsTest;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Subject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -26,8 +26,14 @@ import java.util.UUID;
  * @param row the refund itself
  * @param claims all that were ever given, oldest first
  * @param proposals the ids of the operators' proposals
+ * @param version what an operator sees
  */
-record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRecord> claims, List<Long> proposals) {
+record RaceScene(
+        StoreFixture store,
+        RefundJobsRecord row,
+        List<RefundAttemptsRecord> claims,
+        List<Long> proposals,
+        String version) {
 
     static RaceScene of(StoreFixture store, long job) {
         List<Long> proposals = store.transactions.read(sql -> sql.select(REVIEW_RESOLUTIONS.ID)
@@ -35,7 +41,12 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(job))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .fetch(REVIEW_RESOLUTIONS.ID));
-        return new RaceScene(store, store.rows.job(job), store.rows.attempts(job), proposals);
+        return new RaceScene(
+                store,
+                store.rows.job(job),
+                store.rows.attempts(job),
+                proposals,
+                store.standing(job).version());
     }
 
     long job() {
@@ -70,12 +81,20 @@ record RaceScene(StoreFixture store, RefundJobsRecord row, List<RefundAttemptsRe
                 manner);
     }
 
-    /** Approves the proposal; for {@code OTHER}, applies the opposite resolution without approval. */
-    ResolutionAnswer resolve(StoreFixture over, RaceManner manner) {
-        ExpectedVersion review = new ExpectedVersion(job(), RefundState.MANUAL_REVIEW, new Attempt(row.getAttempt()));
-        return manner == RaceManner.OTHER
-                ? over.resolutions.applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED))
-                : over.resolutions.approve(proposals.getFirst(), "bob");
+    /** Approves the proposal; for {@code OTHER}, proposes the opposite. */
+    ResolutionAnswer resolve(RaceManner manner) {
+        if (manner != RaceManner.OTHER) {
+            return store.resolutions.approve(
+                    proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.Manner.SINGLY);
+        }
+        var opposite = new Proposal(
+                new Subject.OfRefund(key()),
+                version,
+                Resolution.CONFIRM_SUCCEEDED,
+                Proposal.Details.booking("pr-" + job(), null),
+                new Proposal.Grounds("the dashboard", "seen there"),
+                "cleo");
+        return store.resolutions.propose(opposite, Resolutions.Manner.SINGLY);
     }
 
     static Fence fence(RefundAttemptsRecord claim) {

@@ -2,13 +2,14 @@ package dev.refundfence.store.race;
 
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Decision.Why;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ResolutionsTest;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -36,13 +37,13 @@ enum RaceStart {
     LOOKED_UP_TOO_LONG,
     /** Claim 1 was lost before its send; claim 2 looked up without a result, and a send is due. */
     NEVER_SENT,
-    /** Claim 1 sent it two hours ago and moved it to review; a resolution was proposed. */
+    /** Claim 1 sent it two hours ago and claim 2 moved it to review; a resolution was proposed. */
     REVIEW,
     /** As review, and evidence took it out of there while the proposal waits; due for a look-up. */
     REOPENED,
-    /** As reopened, and claim 2 holds it for a look-up that was not begun. */
+    /** As reopened, and claim 3 holds it for a look-up that was not begun. */
     RECLAIMED,
-    /** As reclaimed, and the lease of claim 2 is over. */
+    /** As reclaimed, and the lease of claim 3 is over. */
     RECLAIMED_TOO_LONG,
     /** As reopened, of a refund that was never sent. */
     REOPENED_UNSENT;
@@ -109,7 +110,10 @@ enum RaceStart {
     }
 
     private static ExpectedVersion proposed(StoreFixture store, ExpectedVersion review) {
-        store.resolutions.propose(ResolutionsTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED));
+        // In bulk, even a small amount needs a second operator.
+        store.resolutions.propose(
+                store.proposal(review.jobId(), Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE),
+                Resolutions.Manner.IN_BULK);
         return review;
     }
 

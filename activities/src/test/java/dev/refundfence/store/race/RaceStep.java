@@ -11,6 +11,7 @@ import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -40,7 +41,15 @@ enum RaceStep {
 
     /** Takes the step and returns the code of its result, such as {@code already_applied}. */
     String by(RaceScene scene, RaceManner manner) {
-        return AnswerWord.of(answer(scene, manner));
+        return word(answer(scene, manner));
+    }
+
+    static String word(Object answer) {
+        return switch (answer) {
+            case ResolutionAnswer.Refused refused -> refused.obstacle().name().toLowerCase(Locale.ROOT);
+            case ResolutionAnswer.Applied applied -> applied.before() ? "already_applied" : "applied";
+            default -> AnswerWord.of(answer);
+        };
     }
 
     private Object answer(RaceScene scene, RaceManner manner) {
@@ -57,7 +66,7 @@ enum RaceStep {
             case REVIEW -> store.write(scene.fence(manner), new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why));
             case OBSERVE -> observe(store, scene.unheard(manner));
             case CANCEL -> store.cancels.cancel(scene.key());
-            case RESOLVE -> scene.resolve(store, manner);
+            case RESOLVE -> scene.resolve(manner);
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +45,8 @@ class ApprovalsTest {
 
     private final RefundIntake intake = new RefundIntake(
             store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
-    private final Approvals approvals = new Approvals(store.transactions);
+    private final Approvals approvals =
+            new Approvals(store.transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
     private final String digest = approvals.waiting(key).digest();
@@ -115,11 +117,11 @@ class ApprovalsTest {
 
     @Test
     void operators_request_uses_the_daily_limit_once_at_its_approval() {
-        assertThat(new Approvals(store.transactions, dailyLimit(1_499)).approve(key, digest, "bob"))
+        assertThat(new Approvals(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(key, digest, "bob"))
                 .isEqualTo(Answer.OVER_DAILY_LIMIT);
         assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
 
-        Approvals limited = new Approvals(store.transactions, dailyLimit(2_000));
+        Approvals limited = new Approvals(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
         assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.APPLIED);
         assertThat(limited.approve(key, digest, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
 
@@ -133,7 +135,7 @@ class ApprovalsTest {
     void callers_request_is_not_counted_again_at_its_approval() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
-        assertThat(new Approvals(store.transactions, dailyLimit(1))
+        assertThat(new Approvals(store.transactions, dailyLimit(1), StoreFixture.STAFF)
                         .approve(large, approvals.waiting(large).digest(), "bob"))
                 .isEqualTo(Answer.APPLIED);
     }
@@ -167,21 +169,17 @@ class ApprovalsTest {
 
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
-        store.conclude(store.claimed(failed), NextAction.RECONCILE, paid);
 
         assertThat(approvals.waiting(replacement).otherRefunds()).isEqualTo(new OtherRefunds(1_500, failed, true));
     }
 
     @Test
     void approver_sees_a_transfer_for_a_failed_refund_that_is_not_approved_yet() {
-        var failed = store.closedAsFailed();
-        RefundKey replacement = replacementOf(failed.jobId());
-        store.rows.sendsWereBegun(failed.jobId(), "2 HOUR");
+        ReviewFixture desk = new ReviewFixture(store);
+        long failed = desk.failed();
+        desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        store.resolutions.propose(ResolutionsTest.proposal(failed, Resolution.PAID_ANOTHER_WAY));
-
-        assertThat(approvals.waiting(replacement).otherRefunds().hasSameAmount())
-                .isTrue();
+        assertThat(approvals.waiting(replacementOf(failed)).outsideMinor()).isEqualTo(1_500);
     }
 
     private RefundKey replacementOf(long failed) {
@@ -264,7 +262,7 @@ class ApprovalsTest {
     void of_an_approval_and_a_rejection_at_once_one_counts() {
         assertThat(Together.run(List.of(
                         Together.call(() -> approvals.approve(key, digest, "bob")),
-                        Together.call(() -> approvals.reject(key, digest, "no", "eve")))))
+                        Together.call(() -> approvals.reject(key, digest, "no", "cleo")))))
                 .containsExactlyInAnyOrder(Answer.APPLIED, Answer.NOT_WAITING);
     }
 

@@ -1,147 +1,146 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.store.review.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
-import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The amount that an operator confirms is booked as it is, whatever was ordered and whatever is left of the payment.
+ * The amount that operators confirm is booked as it is, whatever was ordered and whatever is left of the payment.
  */
 @Tag("service")
 class MovedMoneyTest {
-    static StoreFixture store;
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
 
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
+    private final ReviewFixture desk = new ReviewFixture(store);
 
-    @AfterAll
-    static void close() {
-        store.close();
-    }
-
-    private static ResolutionAnswer confirm(ExpectedVersion seen, Long moved) {
-        return store.resolutions.applyAlone(new Proposal(
-                seen,
-                Resolution.CONFIRM_SUCCEEDED,
-                new Proposal.Grounds("settlement of May", "seen there"),
-                new Proposal.Moved("pr-" + seen.jobId(), moved),
-                "ann"));
-    }
-
-    private static ExpectedVersion reviewOf(String payment) {
-        return store.toReview(store.claimed(store.accepted(payment)));
+    private void confirm(long job, Long moved) {
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, moved)));
     }
 
     /** Reserved, refunded, excess. */
-    private static List<Long> balance(ExpectedVersion seen) {
-        PaymentsRecord payment = store.rows.paymentOf(seen.jobId());
+    private List<Long> balance(long job) {
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        PaymentsRecord payment = store.rows.paymentOf(job);
         return List.of(payment.getReservedMinor(), payment.getRefundedMinor(), payment.getExcessMinor());
     }
 
     @Test
     void less_than_ordered_gives_the_rest_back() {
-        ExpectedVersion review = reviewOf(store.payment(1_500, "EUR"));
-        assertThat(confirm(review, 1_000L)).isInstanceOf(Applied.class);
-        assertThat(balance(review)).containsExactly(0L, 1_000L, 0L);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        long job = desk.inReview(store.payment(1_500, "EUR"));
+        confirm(job, 1_000L);
+        assertThat(balance(job)).containsExactly(0L, 1_000L, 0L);
     }
 
     @Test
     void more_than_ordered_takes_the_room_that_the_payment_has_and_the_remainder_is_excess() {
-        ExpectedVersion review = reviewOf(store.payment(2_000, "EUR"));
-        confirm(review, 2_600L);
-        assertThat(balance(review)).containsExactly(0L, 2_600L, 600L);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        long job = desk.inReview(store.payment(2_000, "EUR"));
+        confirm(job, 2_600L);
+        assertThat(balance(job)).containsExactly(0L, 2_600L, 600L);
+        assertThat(desk.reasons()).containsExactly("exceeds_captured");
     }
 
     @Test
     void reservation_of_another_refund_counts_and_releasing_it_first_reduces_the_excess() {
         String payment = store.payment(3_000, "EUR");
         long other = store.accepted(payment);
-        ExpectedVersion review = reviewOf(payment);
-        confirm(review, 2_000L);
-        assertThat(balance(review)).containsExactly(1_500L, 2_000L, 500L);
+        long job = desk.inReview(payment);
+        confirm(job, 2_000L);
+        assertThat(balance(job)).containsExactly(1_500L, 2_000L, 500L);
         store.cancels.cancel(store.rows.key(other));
-        assertThat(balance(review)).containsExactly(0L, 2_000L, 0L);
+        assertThat(balance(job)).containsExactly(0L, 2_000L, 0L);
         assertThat(store.acceptances.accept(StoreFixture.request(payment, 1_001)))
                 .isInstanceOf(AcceptAnswer.Refused.class);
     }
 
     @Test
     void return_of_what_was_beyond_the_room_opens_no_more_than_was_captured() {
-        ExpectedVersion review = reviewOf(store.payment(2_000, "EUR"));
-        confirm(review, 2_600L);
-        store.returned(review.jobId());
-        assertThat(balance(review)).containsExactly(0L, 0L, 0L);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        long job = desk.inReview(store.payment(2_000, "EUR"));
+        confirm(job, 2_600L);
+        store.returned(job);
+        assertThat(balance(job)).containsExactly(0L, 0L, 0L);
     }
 
     @Test
     void success_after_a_failure_takes_the_room_that_is_left_by_then() {
         String payment = store.payment(2_000, "EUR");
-        ExpectedVersion failure = failedOn(payment);
+        long job = desk.inReview(payment);
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
         store.accepted(payment);
-        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
-        assertThat(confirm(failure, null)).isInstanceOf(Applied.class);
-        assertThat(balance(failure)).containsExactly(1_500L, 1_500L, 1_000L);
-        assertThat(store.rows.job(failure.jobId()).getFailureCode()).isNull();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        confirm(job, null);
+        assertThat(balance(job)).containsExactly(1_500L, 1_500L, 1_000L);
+        assertThat(store.rows.job(job).getFailureCode()).isNull();
     }
 
     @Test
-    void success_after_a_failure_needs_the_providers_proof_for_this_refund() {
-        ExpectedVersion failure = failedOn(store.payment());
-        assertThat(confirm(failure, null)).isInstanceOf(ReviewChanged.class);
-        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), false);
-        store.evidenceArrived(failure.jobId(), new Succeeded("pr-another"), true);
-        assertThat(confirm(failure, null)).isInstanceOf(ReviewChanged.class);
-        assertThat(balance(failure)).containsExactly(0L, 0L, 0L);
+    void success_after_a_failure_needs_an_outflow_of_this_refund_and_two_operators_if_it_is_only_reported() {
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-another"), true);
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+
+        long hinted = desk.failed();
+        store.evidenceArrived(hinted, new Succeeded("pr-" + hinted), false);
+        assertThat(desk.propose(desk.proposal(hinted, CONFIRM_SUCCEEDED))).isInstanceOf(AwaitingApproval.class);
+    }
+
+    @Test
+    void refund_that_the_provider_has_proven_failed_cannot_be_booked() {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Failed("pr-" + job, "account_closed"), true);
+        store.toReview(store.claimed(job));
+
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CONFIRM_NOTHING_MOVED", "CONFIRM_SUCCEEDED"})
-    void hint_against_an_operators_resolution_is_looked_up_afterwards(Resolution resolution) {
-        long job = store.inReview().jobId();
-        long hint = store.evidenceArrived(
-                job,
-                resolution == Resolution.CONFIRM_SUCCEEDED
-                        ? new Failed("pr-" + job, "returned")
-                        : new Succeeded("pr-" + job),
-                false);
+    @EnumSource(names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
+    void hint_of_a_success_stops_what_assumes_that_nothing_moved_until_it_is_dismissed(Resolution resolution) {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
         // The look-up gets no reply, and the refund goes back to review.
-        ExpectedVersion review = store.toReview(store.claimed(job));
+        store.toReview(store.claimed(job));
+        assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
 
-        assertThat(
-                        resolution == Resolution.CONFIRM_SUCCEEDED
-                                ? confirm(review, null)
-                                : store.resolutions.applyAlone(ResolutionsTest.proposal(review, resolution)))
-                .isInstanceOf(Applied.class);
+        Details hint =
+                Details.ofOutflow(store.standing(job).outflows().getFirst().id());
+        desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, hint));
 
-        assertThat(store.rows.unread(job)).containsExactly(hint);
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(store.decide(desk.proposal(job, resolution))).isInstanceOf(Applied.class);
     }
 
-    private static ExpectedVersion failedOn(String payment) {
-        ExpectedVersion review = reviewOf(payment);
-        store.resolutions.applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED));
-        return new ExpectedVersion(review.jobId(), RefundState.FAILED, review.attempt());
+    @Test
+    void hint_of_a_failure_is_still_looked_up_after_a_booking() {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Failed("pr-" + job, "returned"), false);
+        store.toReview(store.claimed(job));
+
+        confirm(job, null);
+
+        assertThat(store.standing(job).outflows())
+                .extracting(PaymentBooks.Entry::inDoubt)
+                .containsExactly(true);
     }
 }

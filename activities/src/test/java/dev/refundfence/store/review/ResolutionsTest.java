@@ -1,255 +1,260 @@
 package dev.refundfence.store.review;
 
-import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.store.review.Resolution.ALREADY_PAID;
+import static dev.refundfence.store.review.Resolution.BOTH_OWED;
+import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.store.review.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
+import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
-import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.ExpectedVersion;
+import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.Together;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.review.ResolutionAnswer.AlreadyApplied;
-import dev.refundfence.store.review.ResolutionAnswer.Ambiguous;
+import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
-import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.review.ResolutionAnswer.KeyTooOld;
-import dev.refundfence.store.review.ResolutionAnswer.NotFound;
-import dev.refundfence.store.review.ResolutionAnswer.OwnResolution;
-import dev.refundfence.store.review.ResolutionAnswer.ReviewChanged;
-import dev.refundfence.store.review.ResolutionAnswer.TooEarly;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** What the resolutions of a refund write. */
 @Tag("service")
-public class ResolutionsTest {
-    static StoreFixture store;
+class ResolutionsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
 
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
-
-    public static Proposal proposal(ExpectedVersion seen, Resolution resolution) {
-        Proposal.Moved moved =
-                resolution == Resolution.CONFIRM_SUCCEEDED ? new Proposal.Moved("pr-" + seen.jobId(), null) : null;
-        return new Proposal(seen, resolution, new Proposal.Grounds("ticket 7", "seen at the provider"), moved, "ann");
-    }
-
-    private static ResolutionAnswer resolve(ExpectedVersion seen, Resolution resolution) {
-        return store.resolutions.applyAlone(proposal(seen, resolution));
-    }
-
-    private static long proposed(ExpectedVersion seen, Resolution resolution) {
-        return ((AwaitingApproval) store.resolutions.propose(proposal(seen, resolution))).id();
-    }
+    private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void confirmed_success_books_the_booking_the_evidence_and_the_event_together() {
-        ExpectedVersion review = store.inReview();
-        Applied applied = (Applied) resolve(review, Resolution.CONFIRM_SUCCEEDED);
-        long job = review.jobId();
-        assertThat(applied.status().state()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(applied.status().providerRefundId()).isEqualTo("pr-" + job);
+    void confirmed_success_books_its_outflow_and_tells_the_caller() {
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getProviderRefundId()).isEqualTo("pr-" + job);
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.manual_review", "refund.succeeded");
-        var evidence = store.transactions.read(
-                sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(job)));
-        assertThat(evidence.getDedupKey()).isEqualTo("resolution/" + applied.id());
-        assertThat(evidence.getVerified()).isTrue();
-        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
+        assertThat(store.standing(job).outflows())
+                .as("an id that only operators have named is looked up")
+                .extracting(PaymentBooks.Entry::state, PaymentBooks.Entry::inDoubt)
+                .containsExactly(tuple(Outflow.State.CONFIRMED, true));
     }
 
     @Test
     void success_over_another_amount_publishes_what_moved() {
-        ExpectedVersion review = store.inReview();
-        Proposal.Moved moved = new Proposal.Moved("pr-" + review.jobId(), 1_000L);
-        Proposal.Grounds seen = new Proposal.Grounds("ticket 7", "seen at the provider");
-        store.resolutions.applyAlone(new Proposal(review, Resolution.CONFIRM_SUCCEEDED, seen, moved, "ann"));
-        assertThat(store.rows.lastEvent(review.jobId()))
+        long job = desk.inReview();
+
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, 1_000L)));
+
+        assertThat(store.rows.lastEvent(job))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
-        RefundKey key = store.rows.key(review.jobId());
-        assertThat(new RefundQueries(store.transactions).find(key).movedMinor()).isEqualTo(1_000);
+        assertThat(new RefundQueries(store.transactions)
+                        .find(store.rows.key(job))
+                        .movedMinor())
+                .isEqualTo(1_000);
+    }
+
+    @Test
+    void booking_must_name_the_amount_that_the_provider_has_proven() {
+        long job = desk.paidInReview(1_400);
+
+        assertThat(Stream.of(null, 1_500L, 1_399L))
+                .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, moved)))
+                .map(proposal -> obstacle(desk.propose(proposal)))
+                .containsOnly(Obstacle.MOVED_MINOR_INVALID);
+        assertThat(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, 1_400L))))
+                .isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void provider_refund_of_another_refund_or_payment_books_nothing() {
+        String other = store.payment();
+        desk.outside(other, 1_500, true);
+        long job = desk.inReview();
+
+        assertThat(List.of(
+                        "pr-" + desk.succeeded(),
+                        desk.standing(other).outflows().getFirst().reference()))
+                .map(id -> obstacle(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking(id, null)))))
+                .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
+        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
+        assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isZero();
+    }
+
+    @Test
+    void id_that_another_refund_has_got_since_the_proposal_is_refused_at_the_approval() {
+        long job = desk.inReview();
+        long other = desk.inReview();
+        long waiting = desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + other, null)));
+        desk.apply(desk.proposal(other, CONFIRM_SUCCEEDED));
+
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);
     }
 
     @Test
     void confirmed_that_nothing_moved_fails_the_refund_and_gives_its_amount_back() {
-        ExpectedVersion review = store.inReview();
-        Applied applied = (Applied) resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
-        assertThat(applied.status().state()).isEqualTo(RefundState.FAILED);
-        assertThat(applied.status().reason()).isEqualTo("confirm_nothing_moved");
-        assertThat(store.rows.paymentOf(review.jobId()).getReservedMinor()).isZero();
-        assertThat(store.rows.events(review.jobId())).endsWith("refund.failed");
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.events(job)).endsWith("refund.failed");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
     }
 
-    @Test
-    void look_up_again_and_send_again_are_due_at_once_and_keep_the_reservation() {
-        ExpectedVersion lookUp = store.inReview();
-        assertThat(((Applied) resolve(lookUp, Resolution.LOOK_UP_AGAIN))
-                        .status()
-                        .nextAction())
-                .isEqualTo(NextAction.RECONCILE);
-        ExpectedVersion send = store.inReview();
-        Applied applied = (Applied) resolve(send, Resolution.SEND_AGAIN);
-        assertThat(applied.status().nextAction()).isEqualTo(NextAction.SEND);
-        assertThat(applied.status().dueIn()).isZero();
-        assertThat(store.rows.job(send.jobId()).getPendingReason())
+    @ParameterizedTest
+    @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
+    void look_up_again_and_send_again_are_due_at_once_and_keep_the_reservation(Resolution resolution, String action) {
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, resolution));
+
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo(action);
+        assertThat(store.rows.job(job).getPendingReason())
                 .as("what callers read")
-                .isEqualTo("reviewed: send_again");
-        assertThat(store.rows.paymentOf(send.jobId()).getReservedMinor()).isEqualTo(1_500);
+                .isEqualTo("reviewed: " + resolution.word());
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
     }
 
     @ParameterizedTest
-    @EnumSource(Resolution.class)
-    void resolution_of_another_attempt_or_of_no_review_changes_no_row(Resolution resolution) {
-        ExpectedVersion review = store.inReview();
-        RefundJobsRecord before = store.rows.job(review.jobId());
-        ExpectedVersion older = new ExpectedVersion(review.jobId(), review.state(), new Attempt(0));
-        assertThat(resolve(older, resolution)).isEqualTo(new ReviewChanged(RefundState.MANUAL_REVIEW, new Attempt(1)));
-        assertThat(store.rows.job(review.jobId())).isEqualTo(before);
-        ExpectedVersion success = store.closedAsSucceeded();
-        assertThat(resolve(success, resolution)).isInstanceOf(ReviewChanged.class);
-        assertThat(store.rows.count(REVIEW_RESOLUTIONS, success.jobId())).isZero();
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = Resolution.class,
-            names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
-    void new_evidence_stops_resolutions_that_assume_nothing_moved(Resolution resolution) {
-        ExpectedVersion review = store.inReview();
-        long waiting = proposed(review, resolution);
-        store.evidenceArrived(review.jobId(), new Succeeded("pr-x"), false);
-        assertThat(resolve(review, resolution)).isInstanceOf(ReviewChanged.class);
-        assertThat(store.resolutions.approve(waiting, "bob")).isInstanceOf(ReviewChanged.class);
-        assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("ready");
-        assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("reconcile");
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = Resolution.class,
-            names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
+    @EnumSource(names = {"CONFIRM_SUCCEEDED", "SEND_AGAIN"})
     void as_long_as_a_send_may_still_be_carried_out_it_is_too_early_at_proposal_and_at_approval(Resolution resolution) {
-        ExpectedVersion review = store.inReview();
-        long waiting = proposed(review, resolution);
-        store.rows.sendsWereBegun(review.jobId(), "50 MINUTE");
-        TooEarly early = (TooEarly) resolve(review, resolution);
-        assertThat(early.retryAfter()).isBetween(Duration.ofMinutes(9), Duration.ofMinutes(10));
-        assertThat(store.resolutions.approve(waiting, "bob")).isInstanceOf(TooEarly.class);
-        assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("manual_review");
+        long job = desk.inReview();
+        long waiting = desk.waiting(desk.proposal(job, resolution));
+        store.rows.sendsWereBegun(job, "50 MINUTE");
+
+        Refused early = (Refused) desk.propose(desk.proposal(job, resolution));
+
+        assertThat(early.obstacle()).isEqualTo(Obstacle.TOO_EARLY);
+        assertThat(early.retryAfter()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.TOO_EARLY);
+        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
     }
 
     @Test
-    void send_again_is_refused_once_the_provider_may_have_forgotten_the_key() {
-        ExpectedVersion review = store.inReview();
-        long waiting = proposed(review, Resolution.SEND_AGAIN);
-        store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
-        assertThat(resolve(review, Resolution.SEND_AGAIN)).isEqualTo(new KeyTooOld());
-        assertThat(store.resolutions.approve(waiting, "bob")).isEqualTo(new KeyTooOld());
-        assertThat(resolve(review, Resolution.CONFIRM_NOTHING_MOVED)).isInstanceOf(Applied.class);
+    void send_again_is_refused_at_its_approval_once_the_provider_may_have_forgotten_the_key() {
+        long job = desk.inReview();
+        long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
+        store.rows.sendsWereBegun(job, "23 HOUR");
+
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.KEY_TOO_OLD);
     }
 
     @Test
     void old_key_does_not_matter_where_no_send_can_have_arrived() {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, new NotSent("connection refused"));
-        ExpectedVersion review = store.toReview(fence);
-        store.rows.sendsWereBegun(review.jobId(), "23 HOUR");
-        assertThat(resolve(review, Resolution.SEND_AGAIN)).isInstanceOf(Applied.class);
+        store.endedWithoutReply(fence, new ProviderOutcome.NotSent("connection refused"));
+        long job = store.toReview(fence).jobId();
+        store.rows.sendsWereBegun(job, "23 HOUR");
+
+        assertThat(store.decide(desk.proposal(job, SEND_AGAIN))).isInstanceOf(Applied.class);
+    }
+
+    /** A refund whose first send was stopped by a refund of the same amount that was made at the provider. */
+    private long stoppedBySuspect() {
+        long job = store.accepted();
+        desk.outside(desk.paymentOf(job), 1_500, true);
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        return job;
+    }
+
+    private BeginAnswer send(long job) {
+        Fence fence = store.claimed(job);
+        BeginAnswer answer = store.begin(fence, NextAction.SEND);
+        if (answer instanceof BeginAnswer.Refused) {
+            store.writes.write(fence);
+        }
+        return answer;
     }
 
     @Test
-    void proposal_changes_nothing_until_another_operator_approves_it() {
-        ExpectedVersion review = store.inReview();
-        RefundJobsRecord before = store.rows.job(review.jobId());
-        long id = proposed(review, Resolution.CONFIRM_SUCCEEDED);
-        assertThat(store.rows.job(review.jobId())).isEqualTo(before);
-        assertThat(store.rows.count(PROVIDER_OBSERVATIONS, review.jobId())).isZero();
-        assertThat(store.resolutions.approve(id, "ann")).isEqualTo(new OwnResolution());
-        assertThat(store.resolutions.approve(id, "bob")).isInstanceOf(Applied.class);
-        var row = store.transactions.read(sql -> ProposedResolution.find(sql, id));
-        assertThat(row.getApprovedBy()).isEqualTo("bob");
-        assertThat(row.getAppliedAt()).isNotNull();
-        assertThat(store.rows.transitions(review.jobId()).getLast().getActor()).isEqualTo("ann, approved by bob");
+    void both_owed_lets_the_send_pass() {
+        long job = stoppedBySuspect();
+
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Begun.class);
     }
 
     @Test
-    void twelve_approvals_at_the_same_time_book_once() {
-        ExpectedVersion review = store.inReview();
-        long id = proposed(review, Resolution.CONFIRM_SUCCEEDED);
-        List<Object> answers = Together.run(Collections.nCopies(12, () -> store.resolutions.approve(id, "bob")));
-        assertThat(answers).filteredOn(Applied.class::isInstance).hasSize(1);
-        assertThat(answers).filteredOn(AlreadyApplied.class::isInstance).hasSize(11);
-        assertThat(store.rows.paymentOf(review.jobId()).getRefundedMinor()).isEqualTo(1_500);
+    void both_owed_does_not_cover_a_later_suspect() {
+        long job = stoppedBySuspect();
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        long later = desk.outside(desk.paymentOf(job), 1_500, true);
+
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(store.standing(job).suspects())
+                .extracting(PaymentBooks.Entry::id)
+                .containsExactly(later);
     }
 
     @Test
-    void approval_of_what_another_resolution_overtook_is_refused_even_at_the_same_attempt() {
-        ExpectedVersion review = store.inReview();
-        long success = proposed(review, Resolution.CONFIRM_SUCCEEDED);
-        resolve(review, Resolution.CONFIRM_NOTHING_MOVED);
-        store.evidenceArrived(review.jobId(), new Succeeded("pr-" + review.jobId()), true);
-        assertThat(store.resolutions.approve(success, "bob"))
-                .isEqualTo(new ReviewChanged(RefundState.FAILED, new Attempt(1)));
-        assertThat(store.rows.paymentOf(review.jobId()).getRefundedMinor()).isZero();
+    void already_paid_ends_the_refund_without_new_money_and_is_a_case_if_that_money_comes_back() {
+        long job = stoppedBySuspect();
+        String payment = desk.paymentOf(job);
+        Details suspect =
+                Details.ofOutflow(store.standing(job).suspects().getFirst().id());
+
+        desk.apply(store.proposal(job, ALREADY_PAID, suspect));
+
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("paid_another_way");
+        assertThat(desk.refundable(payment)).isEqualTo(8_500);
+        assertThat(desk.reasons()).isEmpty();
+
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, suspect));
+        assertThat(desk.reasons()).containsExactly("not_paid_after_all");
+
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
+        assertThat(desk.reasons()).isEmpty();
     }
 
     @Test
-    void approval_after_the_refund_went_on_and_came_back_is_refused() {
-        ExpectedVersion review = store.inReview();
-        long id = proposed(review, Resolution.CONFIRM_NOTHING_MOVED);
-        store.reopened(review.jobId());
-        store.toReview(store.claimed(review.jobId()));
-        assertThat(store.resolutions.approve(id, "bob"))
-                .isEqualTo(new ReviewChanged(RefundState.MANUAL_REVIEW, new Attempt(2)));
+    void already_paid_must_name_a_confirmed_suspect_of_this_refund() {
+        long job = stoppedBySuspect();
+
+        assertThat(List.of(desk.outside(desk.paymentOf(job), 1_500, false), desk.outside(store.payment(), 1_500, true)))
+                .map(id -> obstacle(desk.propose(store.proposal(job, ALREADY_PAID, Details.ofOutflow(id)))))
+                .containsOnly(Obstacle.NOT_APPLICABLE);
     }
 
-    @Test
-    void provider_refund_of_another_refund_is_ambiguous_and_books_nothing() {
-        ExpectedVersion other = store.closedAsSucceeded();
-        ExpectedVersion review = store.inReview();
-        Proposal mistaken = new Proposal(
-                review,
-                Resolution.CONFIRM_SUCCEEDED,
-                new Proposal.Grounds("ticket 7", "seen"),
-                new Proposal.Moved("pr-" + other.jobId(), null),
-                "ann");
-        assertThat(store.resolutions.applyAlone(mistaken)).isEqualTo(new Ambiguous("pr-" + other.jobId()));
-        assertThat(store.rows.job(review.jobId()).getState()).isEqualTo("manual_review");
-        assertThat(store.rows.count(REVIEW_RESOLUTIONS, review.jobId())).isZero();
-    }
+    @ParameterizedTest
+    @CsvSource({
+        "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
+        "SEND_AGAIN, pr-1, send_again does not take provider_refund_id",
+        "ALREADY_PAID, , already_paid needs outflow",
+        "RECORD_TRANSFER, , resolution: record_transfer is about a payment"
+    })
+    void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {
+        long job = store.accepted();
 
-    @Test
-    void unknown_resolution_is_not_found_and_one_without_what_moved_is_refused() {
-        assertThat(store.resolutions.approve(999_999, "bob")).isEqualTo(new NotFound());
-        assertThatThrownBy(() -> new Proposal(
-                        store.inReview(),
-                        Resolution.CONFIRM_SUCCEEDED,
-                        new Proposal.Grounds("ticket 7", "seen"),
-                        null,
-                        "ann"))
-                .hasMessageContaining("provider_refund_id");
+        assertThatThrownBy(() -> store.proposal(job, resolution, Details.booking(id, null)))
+                .hasMessage(message);
     }
 }

@@ -1,62 +1,56 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.store.review.Resolution.ALREADY_PAID;
+import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.store.review.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.VerifyDecision;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the review desk lists and shows. */
 @Tag("service")
 class ReviewsTest {
-    static StoreFixture store;
-    static Reviews reviews;
-    static RefundQueries refunds;
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
 
-    @BeforeAll
-    static void migrate() {
-        store = StoreFixture.shared();
-        reviews = new Reviews(store.transactions);
-        refunds = new RefundQueries(store.transactions);
-    }
-
-    @AfterAll
-    static void close() {
-        store.close();
-    }
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final Reviews reviews = new Reviews(store.transactions);
+    private final RefundQueries refunds = new RefundQueries(store.transactions);
 
     @Test
-    void review_is_listed_with_its_reason_its_age_and_what_a_resolution_is_fenced_on() {
+    void review_is_listed_with_its_reason_and_its_age() {
         ExpectedVersion review = store.inReview();
         store.rows.execute(
                 "UPDATE refund_jobs SET updated_at = updated_at - INTERVAL 2 HOUR WHERE id = " + review.jobId());
         OpenReview listed = listed(review.jobId());
         assertThat(listed.reason()).isEqualTo("outcome_unknown");
         assertThat(listed.state()).isEqualTo("manual_review");
-        assertThat(listed.attempt()).isEqualTo(1);
+        assertThat(listed.attempt()).isEqualTo(2);
         assertThat(listed.amountMinor()).isEqualTo(1_500);
         assertThat(listed.currency()).isEqualTo("EUR");
         assertThat(listed.ageSeconds()).isBetween(7_200L, 7_500L);
@@ -66,9 +60,8 @@ class ReviewsTest {
     @Test
     void proposal_that_waits_for_a_second_operator_is_part_of_the_review_as_long_as_it_fits() {
         ExpectedVersion review = store.inReview();
-        AwaitingApproval proposed = (AwaitingApproval)
-                store.resolutions.propose(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
-        assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed.id());
+        long proposed = desk.waiting(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
+        assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed);
         store.reopened(review.jobId());
         store.toReview(store.claimed(review.jobId()));
         assertThat(listed(review.jobId()).awaitingApproval()).isNull();
@@ -76,51 +69,88 @@ class ReviewsTest {
 
     @Test
     void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_an_operator_books_it() {
-        ExpectedVersion failure = store.closedAsFailed();
-        store.evidenceArrived(failure.jobId(), new Succeeded("pr-" + failure.jobId()), true);
-        assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
-        ExpectedVersion looked = verified(failure, new VerifyDecision.Confirmed());
-        assertThat(listed(failure.jobId()).reason()).isEqualTo("succeeded_after_failed");
-        store.resolutions.applyAlone(ResolutionsTest.proposal(looked, Resolution.CONFIRM_SUCCEEDED));
-        assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
-    }
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
+        assertThat(desk.reasons()).isEmpty();
 
-    @Test
-    void unconfirmed_evidence_against_a_success_is_listed() {
-        ExpectedVersion success = store.closedAsSucceeded();
-        store.evidenceArrived(success.jobId(), new Failed("pr-" + success.jobId(), "account_closed"), false);
-        verified(success, new VerifyDecision.GivenUp());
-        OpenReview listed = listed(success.jobId());
-        assertThat(listed.reason()).isEqualTo("late_evidence_unconfirmed");
-        assertThat(listed.state()).isEqualTo("succeeded");
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        assertThat(desk.listed())
+                .extracting(OpenReview::subject, OpenReview::state, OpenReview::reason)
+                .containsExactly(tuple(new Subject.OfRefund(store.rows.key(job)), "failed", "succeeded_after_failed"));
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+        assertThat(desk.reasons()).isEmpty();
     }
 
     @Test
     void success_beside_another_one_is_listed() {
-        ExpectedVersion success = store.closedAsSucceeded();
-        store.evidenceArrived(success.jobId(), new Succeeded("pr-second"), false);
-        verified(success, new VerifyDecision.PaidTwice());
-        assertThat(listed(success.jobId()).reason()).isEqualTo("paid_twice");
-    }
-
-    /** How it is seen after a look-up that ended so. */
-    private static ExpectedVersion verified(ExpectedVersion closed, VerifyDecision end) {
-        Fence claim = store.claimed(closed.jobId());
-        store.write(claim, end);
-        return StoreFixture.seen(claim, closed.state());
+        long job = desk.succeeded();
+        store.evidenceArrived(job, new Succeeded("pr-second"), true);
+        assertThat(listed(job).reason()).isEqualTo("paid_twice");
     }
 
     @Test
     void returned_success_is_not_listed() {
-        ExpectedVersion failure = store.closedAsFailed();
-        String refund = "pr-" + failure.jobId();
-        store.evidenceArrived(failure.jobId(), new Succeeded(refund), true);
-        store.evidenceArrived(failure.jobId(), new Failed(refund, "returned"), true);
-        ExpectedVersion looked = verified(failure, new VerifyDecision.Refuted());
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.returned(job);
 
-        assertThat(all(null)).noneMatch(open -> open.id() == failure.jobId());
-        assertThat(store.resolutions.applyAlone(ResolutionsTest.proposal(looked, Resolution.CONFIRM_SUCCEEDED)))
-                .isNotInstanceOf(ResolutionAnswer.Applied.class);
+        assertThat(desk.reasons()).isEmpty();
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void refund_in_review_is_listed_once_whatever_cases_it_has() {
+        long id = desk.waiting(desk.proposal(desk.inReview(), PAID_ANOTHER_WAY));
+
+        assertThat(desk.listed())
+                .extracting(OpenReview::reason, OpenReview::awaitingApproval)
+                .containsExactly(tuple("outcome_unknown", id));
+    }
+
+    @Test
+    void case_of_a_payment_is_listed_once_with_its_amount_and_its_proposal() {
+        String payment = store.payment();
+        Details outflow = Details.ofOutflow(desk.outside(payment, 10_200, true));
+
+        long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
+
+        assertThat(desk.listed())
+                .extracting(
+                        OpenReview::subject, OpenReview::reason, OpenReview::amountMinor, OpenReview::awaitingApproval)
+                .containsExactly(
+                        tuple(new Subject.OfPayment(StoreFixture.SHOP, payment), "exceeds_captured", 200L, id));
+        assertThat(reviews.proposals(List.of(id)))
+                .containsExactly(new Reviews.ProposalSummary(
+                        id,
+                        "shop",
+                        null,
+                        payment,
+                        "ledger",
+                        "dismiss_outflow",
+                        "dismiss 102.00 EUR",
+                        null,
+                        "the dashboard",
+                        "seen there",
+                        "ann"));
+    }
+
+    @Test
+    void proposal_without_a_review_or_a_case_is_listed_until_it_is_decided() {
+        long job = desk.failed();
+        String payment = desk.paymentOf(job);
+        Details outflow = Details.ofOutflow(desk.outside(payment, 700, true));
+        long ofRefund = desk.waiting(store.proposal(job, ALREADY_PAID, outflow));
+        long ofPayment = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
+        assertThat(desk.listed())
+                .extracting(OpenReview::id, OpenReview::reason, OpenReview::awaitingApproval)
+                .containsExactly(tuple(job, "proposed", ofRefund), tuple(0L, "proposed", ofPayment));
+
+        store.resolutions.reject(ofPayment, "it is real", "bob");
+        store.approve(ofRefund, "bob");
+
+        assertThat(desk.listed()).isEmpty();
     }
 
     @Test
@@ -153,13 +183,13 @@ class ReviewsTest {
         Fence fence = store.sending();
         store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
         ExpectedVersion review = store.toReview(fence);
-        store.resolutions.applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_SUCCEEDED));
+        desk.apply(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         RefundDetails file = refunds.details(store.rows.key(review.jobId()));
         assertThat(file.refund().state()).isEqualTo("succeeded");
         assertThat(file.claims())
                 .singleElement()
                 .satisfies(claim -> assertThat(claim.kind()).isEqualTo("send"));
-        assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly("event", "resolution");
+        assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly("event");
         assertThat(file.evidence().getFirst().verified()).isFalse();
         assertThat(file.transitions())
                 .extracting(RefundDetails.Transition::toState)
@@ -183,13 +213,6 @@ class ReviewsTest {
     }
 
     @Test
-    void snapshot_has_the_refunds_current_version() {
-        ExpectedVersion review = store.inReview();
-        assertThat(reviews.snapshot(store.rows.key(review.jobId())).seen())
-                .isEqualTo(new ExpectedVersion(review.jobId(), RefundState.MANUAL_REVIEW, review.attempt()));
-    }
-
-    @Test
     void evidence_about_an_unknown_refund_is_an_orphan() {
         String words = "x".repeat(Reviews.LONGEST_PAYLOAD + 1);
         ProviderEvent event = new ProviderEvent(
@@ -208,11 +231,11 @@ class ReviewsTest {
         assertThat(reviews.orphans(told.observationId(), 10)).isEmpty();
     }
 
-    private static OpenReview listed(long job) {
+    private OpenReview listed(long job) {
         return all(null).stream().filter(open -> open.id() == job).findFirst().orElseThrow();
     }
 
-    private static List<OpenReview> all(String reason) {
+    private List<OpenReview> all(String reason) {
         return reviews.open(new Page(reason, null, null, Reviews.LONGEST_PAGE));
     }
 }

@@ -1,21 +1,28 @@
 package dev.refundfence.store.review;
 
+import static dev.refundfence.store.review.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
+import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.ExpectedVersion;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.Resolutions.Manner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,18 +39,25 @@ class SendAgainTest {
             new FencedCalls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
     private ResolutionAnswer sendAgain(ExpectedVersion review, ProviderContract contract) {
-        return new Resolutions(store.transactions, provider -> contract)
-                .applyAlone(ResolutionsTest.proposal(review, Resolution.SEND_AGAIN));
+        return decide(review, SEND_AGAIN, contract);
+    }
+
+    private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
+        var resolutions = new Resolutions(store.transactions, provider -> contract, StoreFixture.STAFF);
+        ResolutionAnswer answer =
+                resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), Manner.SINGLY);
+        return answer instanceof AwaitingApproval(long id)
+                ? resolutions.approve(id, "send 15.00 EUR", "bob", Manner.SINGLY)
+                : answer;
     }
 
     @Test
     void age_of_the_key_does_not_matter_as_long_as_every_send_was_refused() {
         ExpectedVersion review = store.toReview(store.refused());
         store.rows.goesBy(review.jobId(), "3 DAY");
-        assertThat(sendAgain(review, StoreFixture.CONTRACT))
+        assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))
                 .as("where refusals are final")
-                .isEqualTo(new ResolutionAnswer.KeyTooOld());
-        assertThat(sendAgain(review, null)).isEqualTo(new ResolutionAnswer.ProviderUnknown("ledger"));
+                .isEqualTo(Obstacle.KEY_TOO_OLD);
         assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());
@@ -51,16 +65,14 @@ class SendAgainTest {
         ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");
 
-        assertThat(sendAgain(again, CONTRACT)).isEqualTo(new ResolutionAnswer.KeyTooOld());
+        assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.KEY_TOO_OLD);
     }
 
     @Test
     void after_commits_may_have_been_lost_it_is_looked_up_first() {
         ExpectedVersion review = store.toReview(store.refused());
         new ServerIdentity(store.transactions).adopt(new ProviderControl.By("ann", "restored"));
-        assertThat(new Resolutions(store.transactions, provider -> CONTRACT)
-                        .applyAlone(ResolutionsTest.proposal(review, Resolution.CONFIRM_NOTHING_MOVED)))
-                .isEqualTo(new ResolutionAnswer.LookUpFirst());
+        assertThat(obstacle(decide(review, CONFIRM_NOTHING_MOVED, CONTRACT))).isEqualTo(Obstacle.LOOK_UP_FIRST);
 
         sendAgain(review, CONTRACT);
         assertThat(store.rows.job(review.jobId()).getNextAction()).isEqualTo("reconcile");

@@ -1,0 +1,188 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderKey;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.inbox.OutflowLookUps.Claim;
+import dev.refundfence.store.payment.Payment;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Looks outflows up, by any way that the contract has. No lock or database connection is held during a call. Thread-safe. */
+public final class OutflowCalls {
+
+    // Small, so that a new webhook does not wait for a long page.
+    private static final int PAGE = 20;
+
+    private static final ProviderOutcome NO_WAY = new ProviderOutcome.Unknown("nothing_to_look_up_by");
+
+    private final OutflowLookUps lookUps;
+    private final EvidenceInbox inbox;
+    private final Providers providers;
+    private final Predicate<String> rateLimit;
+    private final Consumer<RefundKey> wake;
+
+    /**
+     * Creates the calls for these providers.
+     *
+     * @param rateLimit takes one call from that provider's rate limit, if one is free
+     * @param wake wakes the workflow of a refund that a look-up has changed
+     */
+    public OutflowCalls(
+            OutflowLookUps lookUps,
+            EvidenceInbox inbox,
+            Providers providers,
+            Predicate<String> rateLimit,
+            Consumer<RefundKey> wake) {
+        this.lookUps = lookUps;
+        this.inbox = inbox;
+        this.providers = providers;
+        this.rateLimit = rateLimit;
+        this.wake = wake;
+    }
+
+    /** Makes the provider's due look-ups until none is left, its rate limit has no room, or it gives no answer. */
+    public void lookUpDue(String provider) {
+        ProviderGateway gateway = providers.get(provider);
+        List<Long> due;
+        do {
+            due = lookUps.due(provider, gateway.account(), PAGE);
+            for (long id : due) {
+                if (!rateLimit.test(provider)) {
+                    return;
+                }
+                Claim claim = lookUps.claim(id, gateway.contract()).orElse(null);
+                if (claim != null && !lookUp(gateway, claim)) {
+                    return;
+                }
+            }
+        } while (!due.isEmpty());
+    }
+
+    /** Returns false if the provider was asked and gave no answer. */
+    private boolean lookUp(ProviderGateway gateway, Claim claim) {
+        ProviderContract contract = gateway.contract();
+        Outflow outflow = claim.outflow();
+        Payment payment = claim.payment();
+        if (outflow.kind() != Outflow.Kind.REFUND) {
+            return (payment != null && contract.terms().readsPayment()) ? read(gateway, claim, payment)
+                    : unshown(claim, NO_WAY, contract);
+        }
+        ProviderResult result = find(gateway, claim);
+        if (payment != null) {
+            inbox.storeListed(
+                    payment.at().provider(),
+                    gateway.account(),
+                    result.reports().stream()
+                            .filter(event ->
+                                    !outflow.reference().equals(event.about().providerRefundId()))
+                            .toList());
+        }
+        Optional<ProviderEvent> shown = result.reports().stream()
+                .filter(event -> event.refund() != null
+                        && event.refund().providerRefundId().equals(outflow.reference()))
+                .findFirst();
+        if (shown.isEmpty()) {
+            return unshown(claim, result.outcome(), contract);
+        }
+        lookUps.writeShown(claim, shown.get(), contract).ifPresent(wake);
+        return true;
+    }
+
+    private boolean unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
+        lookUps.writeUnshown(claim, outcome, contract);
+        return outcome.equals(NO_WAY)
+                || !(outcome instanceof ProviderOutcome.Unknown || outcome instanceof ProviderOutcome.NotSent);
+    }
+
+    private static ProviderResult find(ProviderGateway gateway, Claim claim) {
+        List<Way> ways = gateway.contract().lookup().ways();
+        String id = claim.outflow().reference();
+        Payment payment = claim.payment();
+        CallOrder order = claim.order();
+        if (ways.contains(Way.PROVIDER_ID)) {
+            return gateway.find(id);
+        }
+        if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
+            ProviderResult listed = gateway.lookUp(about(payment, id), Way.LIST_BY_PAYMENT);
+            // Those are the refunds of a whole list that are not the one we asked for.
+            return listed.outcome() instanceof ProviderOutcome.Ambiguous
+                    ? new ProviderResult(new ProviderOutcome.NotFound("in the payment's list"), null, listed.reports())
+                    : listed;
+        }
+        if (!ways.contains(Way.MERCHANT_REFERENCE) || order == null) {
+            return new ProviderResult(NO_WAY, null);
+        }
+        ProviderResult ours = gateway.lookUp(order, Way.MERCHANT_REFERENCE);
+        ReportedRefund told = ReportedRefund.of(ours.outcome(), order.amount());
+        if (told == null || ours.reply() == null) {
+            return ours;
+        }
+        var about = new ProviderEvent.About(order.providerKey().value(), told.providerRefundId());
+        return new ProviderResult(
+                ours.outcome(),
+                ours.reply(),
+                List.of(new ProviderEvent(told.providerRefundId(), about, any -> ours.outcome(), ours.reply(), told)));
+    }
+
+    /** Reads the payment, which shows its disputes and explains its total. */
+    private boolean read(ProviderGateway gateway, Claim claim, Payment payment) {
+        ProviderContract contract = gateway.contract();
+        PaymentResult result = gateway.readPayment(about(payment, null), -1);
+        var source = new EvidenceInbox.EvidenceSource(payment.at().provider(), gateway.account(), false);
+        inbox.storeListed(source.provider(), source.account(), result.refunds());
+        result.disputes().forEach(dispute -> inbox.store(source, dispute));
+        if (!(result.read() instanceof PaymentRead.Shown shown)) {
+            return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
+        }
+        Outflow outflow = claim.outflow();
+        // A provider that says "the customer has it" and then shows nothing has not explained itself.
+        boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                && (outflow.amount() != null
+                        || !result.refunds().isEmpty()
+                        || !result.disputes().isEmpty());
+        Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
+                ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
+                : result.disputes().stream()
+                        .filter(dispute -> dispute.id().equals(outflow.reference()))
+                        .map(dispute -> dispute.status().ofMoney())
+                        .findFirst();
+        status.ifPresentOrElse(
+                found -> lookUps.writeStatus(claim, found, contract),
+                () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
+        return true;
+    }
+
+    /** An order that only names the payment and one of its refunds. No refund has its key. */
+    private static CallOrder about(Payment payment, @Nullable String providerRefundId) {
+        var none = new RefundKey(
+                payment.scope(), new OperationKey(UUID.randomUUID().toString()));
+        return new CallOrder(
+                none,
+                payment.at().provider(),
+                ProviderKey.uuid(none),
+                payment.at().providerPaymentId(),
+                payment.captured(),
+                providerRefundId,
+                null,
+                null);
+    }
+}

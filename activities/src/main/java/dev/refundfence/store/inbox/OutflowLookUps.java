@@ -1,0 +1,240 @@
+package dev.refundfence.store.inbox;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Backoff;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Claims and concludes the look-ups of outflows (docs/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a
+ * {@link CommitUnknownException}, the look-up is due again when the lease ends. Thread-safe, also across processes.
+ */
+public final class OutflowLookUps {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutflowLookUps.class);
+
+    private final Transactions transactions;
+    private final Duration lease;
+
+    /** {@code lease}: how long no other claim is given, by the database's clock. */
+    public OutflowLookUps(Transactions transactions, Duration lease) {
+        this.transactions = transactions;
+        this.lease = lease;
+    }
+
+    /**
+     * The right to look one outflow up and to write the result.
+     *
+     * @param attempt the fencing token
+     * @param payment null while it is not known or not registered
+     * @param order of the refund that it pays; null if it pays none
+     */
+    public record Claim(
+            Outflow outflow,
+            long attempt,
+            @Nullable Payment payment,
+            @Nullable CallOrder order) {}
+
+    /** The ids of at most {@code limit} outflows whose look-up is due. The newest come first, so that a large file delays no webhook. */
+    public List<Long> due(String provider, String account, int limit) {
+        return transactions.read(sql -> sql.select(OUTFLOWS.ID)
+                .from(OUTFLOWS.forceIndex("ix_outflows_due"))
+                .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
+                .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
+                .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.desc())
+                .limit(limit)
+                .fetch(OUTFLOWS.ID));
+    }
+
+    /** Claims a look-up that {@link #due} has listed. Empty if it is no longer due, or if an open refund's own claims poll it. */
+    public Optional<Claim> claim(long id, ProviderContract contract) {
+        return transactions.run(sql -> {
+            LockedOutflow locked = LockedOutflow.lock(sql, id);
+            OutflowsRecord row = locked.row();
+            if (row.getNextLookUpAt() == null || row.getNextLookUpAt().isAfter(locked.now())) {
+                return TransactionResult.rollBack(Optional.empty());
+            }
+            RefundJobsRecord job =
+                    row.getJobId() == null ? null : sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()));
+            boolean polled = job != null
+                    && Jobs.dueAt(job) != null
+                    && !locked.outflow().status().isInDoubt();
+            locked.claim(polled ? contract.timeLimits().polling().getLast() : lease);
+            locked.save();
+            if (polled) {
+                return TransactionResult.commit(Optional.empty());
+            }
+            Payment payment = row.getScope() == null
+                    ? null
+                    : Payments.StoredPayment.of(
+                                    sql.fetchSingle(PAYMENTS, Balances.is(row.getScope(), row.getPaymentId())))
+                            .payment();
+            CallOrder order = job == null || payment == null
+                    ? null
+                    : Jobs.order(job, payment.at().providerPaymentId());
+            return TransactionResult.commit(Optional.of(new Claim(locked.outflow(), row.getAttempt(), payment, order)));
+        });
+    }
+
+    /**
+     * Stores the provider's description of a refund. It is a proof, even if the claim is no longer the newest.
+     *
+     * @param shown must have a {@link ProviderEvent#refund}
+     * @return our refund if that has changed, whose workflow should be woken
+     */
+    public Optional<RefundKey> writeShown(Claim claim, ProviderEvent shown, ProviderContract contract) {
+        ReportedRefund told = Objects.requireNonNull(shown.refund());
+        return transactions.write(sql -> {
+            OutflowsRecord seen =
+                    sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(claim.outflow().id()));
+            Long jobId = EvidenceInbox.find(sql, origin(seen, true, contract), shown.about());
+            LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+            if (refund != null) {
+                OrphanMatcher.matchAll(refund, told.providerRefundId());
+            }
+            LockedOutflow outflow = LockedOutflow.lock(sql, seen.getId());
+            boolean newest = outflow.row().getAttempt() == claim.attempt();
+            if (told.status() == ReportedRefund.Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
+                if (newest) {
+                    conclude(outflow, outflow.outflow().status(), null, contract);
+                    outflow.save();
+                }
+                return Optional.empty();
+            }
+            Origin origin = origin(seen, newest, contract);
+            Outflow before = outflow.outflow();
+            outflow.learn(told, origin, refund == null ? null : refund.row);
+            if (newest) {
+                conclude(
+                        outflow,
+                        before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now()),
+                        null,
+                        contract);
+            }
+            ProviderOutcome outcome =
+                    refund == null ? told.outcome() : shown.meaning().apply(refund.order());
+            String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
+            EvidenceRule.save(sql, refund, outflow, code);
+            boolean changed = !before.money().equals(outflow.outflow().money());
+            // A poll that shows nothing new is not kept: it would reopen a review each time.
+            var source = EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), refund != null);
+            if (refund != null && changed) {
+                EvidenceInbox.apply(refund, source, shown);
+                return Optional.of(Jobs.key(refund.row));
+            }
+            // Nothing is kept about other payments' refunds beyond their first report.
+            if (changed && outflow.row().getScope() != null) {
+                EvidenceInbox.appendUnmatched(sql, source, shown);
+            }
+            return Optional.empty();
+        });
+    }
+
+    /** Whether a send may still arrive at a provider that would execute the failed refund again. */
+    private static boolean mayPayAgain(LockedRefund refund, ProviderContract contract) {
+        return !contract.isFailureFinal()
+                && refund.state() == RefundState.SUCCEEDED
+                && refund.history()
+                        .facts(refund.row)
+                        .lastUnansweredSendAt()
+                        .filter(sent -> refund.now().isBefore(sent.plus(contract.margin())))
+                        .isPresent();
+    }
+
+    /** Ends a look-up of a dispute or of unexplained money, which has shown this status. */
+    public void writeStatus(Claim claim, ReportedRefund.Status shown, ProviderContract contract) {
+        write(
+                claim,
+                null,
+                contract,
+                outflow -> outflow.outflow().status().shown(shown, false, contract, outflow.now()));
+    }
+
+    /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
+    public void writeUnshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
+        Duration retryAfter = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
+        write(claim, retryAfter, contract, locked -> {
+            Outflow outflow = locked.outflow();
+            return outcome instanceof ProviderOutcome.NotFound
+                    ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())
+                    : outflow.status().unanswered(contract, locked.now());
+        });
+    }
+
+    private void write(
+            Claim claim,
+            @Nullable Duration retryAfter,
+            ProviderContract contract,
+            Function<LockedOutflow, OutflowStatus> result) {
+        transactions.write(sql -> {
+            LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
+            if (outflow.row().getAttempt() != claim.attempt()) {
+                return false;
+            }
+            conclude(outflow, result.apply(outflow), retryAfter, contract);
+            if (outflow.row().getScope() == null && outflow.row().getOverdue()) {
+                Transactions.afterCommit(
+                        sql,
+                        () -> LOG.warn(
+                                "hint_unproven: {} did not say whose payment outflow {} is of; it stays among the orphans",
+                                outflow.row().getProvider(),
+                                outflow.row().getId()));
+            }
+            return EvidenceRule.save(sql, null, outflow, "failed");
+        });
+    }
+
+    private static void conclude(
+            LockedOutflow outflow, OutflowStatus status, @Nullable Duration retryAfter, ProviderContract contract) {
+        outflow.set(status);
+        Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
+        boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
+        outflow.lookUpAgainAfter(
+                pointless ? null : status.pause(countedAt, contract.timeLimits(), outflow.now()),
+                retryAfter == null ? Duration.ZERO : Collections.min(List.of(retryAfter, Backoff.LONGEST_ASKED_FOR)));
+    }
+
+    private static Origin origin(OutflowsRecord row, boolean current, ProviderContract contract) {
+        return new Origin(
+                row.getProvider(),
+                row.getProviderAccount(),
+                Outflow.Source.LOOKUP,
+                current ? Origin.Grade.CURRENT : Origin.Grade.PROOF,
+                contract.isFailureFinal());
+    }
+}

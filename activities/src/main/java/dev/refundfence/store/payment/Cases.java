@@ -1,0 +1,67 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.CASES;
+
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jooq.DSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a payment's rows in {@code cases} equal to what {@link PaymentBooks#cases} says. Runs in the caller's transaction. */
+public final class Cases {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cases.class);
+
+    private Cases() {}
+
+    /** The payment's stored cases, accepted ones too, the oldest first. */
+    public static List<CasesRecord> of(DSLContext sql, PaymentsRecord payment) {
+        return sql.selectFrom(CASES)
+                .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
+                .orderBy(CASES.ID)
+                .fetch();
+    }
+
+    public static String digest(PaymentBooks.Case open) {
+        return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.facts());
+    }
+
+    /** The payment must be locked. */
+    static void store(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
+        Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
+        cases.forEach(open -> missing.put(digest(open), open));
+        for (CasesRecord stored : of(sql, payment)) {
+            if (missing.remove(stored.getDigest()) == null) {
+                stored.delete();
+            }
+        }
+        missing.forEach((digest, open) -> {
+            sql.insertInto(CASES)
+                    .set(CASES.SCOPE, payment.getScope())
+                    .set(CASES.PAYMENT_ID, payment.getPaymentId())
+                    .set(CASES.JOB_ID, open.refundId())
+                    .set(CASES.OUTFLOW_ID, open.outflowId())
+                    .set(CASES.REASON, open.reason().word())
+                    .set(CASES.AMOUNT_MINOR, open.amountMinor())
+                    .set(CASES.DIGEST, digest)
+                    .set(CASES.OPENED_AT, DatabaseClock.NOW)
+                    .execute();
+            // The runbook finds this line by its first word.
+            Transactions.afterCommit(
+                    sql,
+                    () -> LOG.warn(
+                            "{}: payment {}/{} has a new case for operators",
+                            open.reason().word(),
+                            payment.getScope(),
+                            payment.getPaymentId()));
+        });
+    }
+}

@@ -1,0 +1,325 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.outbox.RefundEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An outflow's row, locked for one transaction. The lock order is refund, attempt, outflow, payment. Change it, then {@link #save} it,
+ * then {@link #recount} its payment.
+ */
+public final class LockedOutflow {
+
+    private final DSLContext sql;
+    private final OutflowsRecord row;
+    private final Instant now;
+    private final OutflowsRecord before;
+    private boolean changed;
+    private boolean hinted;
+
+    private LockedOutflow(DSLContext sql, OutflowsRecord row) {
+        this.sql = sql;
+        this.row = row;
+        this.now = DatabaseClock.read(sql);
+        this.before = row.original();
+    }
+
+    /** Locks by an id that was read from this database, so the row exists. */
+    public static LockedOutflow lock(DSLContext sql, long id) {
+        return lock(sql, OUTFLOWS.ID.eq(id));
+    }
+
+    /** Locks that outflow. If it is new, nothing is known about it yet. */
+    public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
+        // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
+        PlainSql.execute(
+                sql,
+                "INSERT INTO outflows (provider, provider_account, kind, reference, source, state)"
+                        + " VALUES (?, ?, ?, ?, ?, 'reversed') ON DUPLICATE KEY UPDATE attempt = attempt",
+                origin.provider(),
+                origin.account(),
+                kind.word(),
+                reference,
+                origin.source().word());
+        return lock(sql, Outflows.is(origin.provider(), origin.account(), kind, reference));
+    }
+
+    private static LockedOutflow lock(DSLContext sql, Condition which) {
+        return new LockedOutflow(
+                sql, sql.selectFrom(OUTFLOWS).where(which).forUpdate().fetchSingle());
+    }
+
+    /** For reading; changes go through the other methods. */
+    public OutflowsRecord row() {
+        return row;
+    }
+
+    public Outflow outflow() {
+        return Outflows.of(row);
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /**
+     * Applies a hint or a proof.
+     *
+     * @param job the refund that the report names, locked; null if none
+     * @return false if the provider has proven before that this outflow pays another refund; it is then only looked up again
+     */
+    public boolean learn(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
+        OutflowStatus status = outflow().status();
+        boolean refutable = origin.source().isRefutable();
+        if (job != null && paysAnother(job) && status.proven() != null && !row.getAssigned()) {
+            hint(status.hinted(Status.UNKNOWN, refutable, true, now));
+            return false;
+        }
+        if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
+            if (status.proven() == null) {
+                add(told, origin, job);
+            }
+            hint(status.hinted(told.status(), refutable, origin.failureIsFinal(), now));
+            return true;
+        }
+        place(told.providerPaymentIds(), job, true);
+        if (told.amount() != null) {
+            setAmount(told.amount());
+        }
+        set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
+        return true;
+    }
+
+    /** A hint fills in what is unknown and raises the amount. The provider's own hint also corrects a file. A file changes nothing that
+     * two operators have decided, and no amount that the provider has left open. */
+    private void add(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
+        boolean fromProvider = !origin.source().isRefutable();
+        boolean onlyPeople = outflow().source().isRefutable() && !row.getOverruled();
+        boolean names = job != null || !told.providerPaymentIds().isEmpty();
+        boolean corrects = fromProvider && onlyPeople && names;
+        if (names
+                && !row.getOverruled()
+                && (fromProvider
+                        || (row.getScope() == null
+                                && (onlyPeople || Outflows.paymentIds(row).isEmpty())))) {
+            place(told.providerPaymentIds(), job, false);
+        }
+        Money stored = outflow().amount();
+        Money amount = told.amount();
+        boolean mayChange = fromProvider || onlyPeople || (stored != null && !row.getOverruled());
+        if (amount != null
+                && mayChange
+                && (stored == null
+                        || corrects
+                        || (stored.currency().equals(amount.currency()) && stored.minor() < amount.minor()))) {
+            setAmount(amount);
+        }
+        if (corrects) {
+            row.setSource(origin.source().word());
+        }
+    }
+
+    private void place(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean proven) {
+        boolean onItsPayment = job != null
+                && (!proven
+                        || paymentIds.isEmpty()
+                        || sql.fetchExists(
+                                PAYMENTS,
+                                Balances.is(job.getScope(), job.getPaymentId()),
+                                PAYMENTS.PROVIDER_PAYMENT_ID.in(paymentIds)));
+        if (onItsPayment) {
+            pay(Objects.requireNonNull(job));
+        } else if (!paymentIds.isEmpty()) {
+            row.setProviderPaymentId(paymentIds.getFirst());
+            row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
+            // Written before the payments are read, so that a registration that this read misses waits for the row and
+            // adopts it.
+            sql.update(OUTFLOWS)
+                    .set(OUTFLOWS.PROVIDER_PAYMENT_ID, row.getProviderPaymentId())
+                    .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
+                    .where(OUTFLOWS.ID.eq(row.getId()))
+                    .execute();
+            List<PaymentsRecord> named =
+                    Outflows.lockPayments(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
+            belongTo(named.isEmpty() ? null : named.getFirst());
+            if (!Outflows.isLinkTrusted(before)) {
+                payNone();
+            }
+        }
+    }
+
+    /** Makes it an outflow of that payment; null if its payment is not registered. */
+    public void belongTo(@Nullable PaymentsRecord payment) {
+        boolean same = payment != null
+                && payment.getScope().equals(row.getScope())
+                && payment.getPaymentId().equals(row.getPaymentId());
+        if (!same) {
+            payNone();
+            row.setScope(payment == null ? null : payment.getScope());
+            row.setPaymentId(payment == null ? null : payment.getPaymentId());
+        }
+    }
+
+    /** Makes it pay that refund, which must be locked. */
+    public void pay(RefundJobsRecord job) {
+        if (paysAnother(job)) {
+            payNone();
+        }
+        row.setJobId(job.getId());
+        row.setScope(job.getScope());
+        row.setPaymentId(job.getPaymentId());
+    }
+
+    private boolean paysAnother(RefundJobsRecord job) {
+        return row.getJobId() != null && !row.getJobId().equals(job.getId());
+    }
+
+    private void payNone() {
+        row.setJobId(null);
+        row.setAssigned(false);
+        row.setBookedAt(null);
+    }
+
+    /** Makes it the outflow that this refund, which must be locked, is booked as. */
+    public void bookAs(RefundJobsRecord job, Instant at) {
+        boolean madeOutside = row.getJobId() == null && outflow().counts();
+        pay(job);
+        row.setAssigned(row.getAssigned() || madeOutside);
+        Outflows.unbook(sql, job);
+        row.setBookedAt(at);
+    }
+
+    public void setAmount(@Nullable Money amount) {
+        row.setAmountMinor(amount == null ? null : amount.minor());
+        row.setCurrency(amount == null ? null : amount.currency());
+    }
+
+    /** Sets the status after a hint. Unless that agreed with the books, a look-up is due. */
+    public void hint(OutflowStatus status) {
+        hinted |= status.isInDoubt();
+        set(status);
+    }
+
+    public void set(OutflowStatus status) {
+        Outflows.store(row, status);
+    }
+
+    /** Ends a look-up: the next one is due after {@code wait} if one is needed, and none before {@code retryAfter}. */
+    public void lookUpAgainAfter(@Nullable Duration wait, Duration retryAfter) {
+        hinted = false;
+        row.setNotBefore(now.plus(retryAfter));
+        row.setNextLookUpAt(wait == null ? null : now.plus(Collections.max(List.of(wait, retryAfter))));
+    }
+
+    /** Raises the fence, and keeps other look-ups away for {@code lease}. */
+    public void claim(Duration lease) {
+        row.setAttempt(row.getAttempt() + 1);
+        row.setNextLookUpAt(now.plus(lease));
+    }
+
+    /** Whether its payment is ours, or may turn out to be. */
+    public boolean mayBeOurs() {
+        List<String> ids = Outflows.paymentIds(row);
+        return row.getScope() != null
+                || (row.getProven() == null
+                        && !row.getOverdue()
+                        && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
+    }
+
+    /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that the books rest on. */
+    public boolean save() {
+        Outflow was = Outflows.of(before);
+        Outflow is = outflow();
+        boolean moved = !paymentOf(before).equals(paymentOf(row));
+        changed = moved
+                || !was.facts().equals(is.facts())
+                || was.status().isOverdue() != is.status().isOverdue()
+                || !Objects.equals(before.getBookedAt(), row.getBookedAt());
+        if (is.counts() && (!was.counts() || moved)) {
+            row.setCountedAt(now);
+            row.setReversedAt(null);
+        }
+        if (is.isConfirmed() && (!was.isConfirmed() || moved)) {
+            row.setConfirmedAt(now);
+        }
+        if (was.counts() && !is.counts()) {
+            row.setReversedAt(now);
+        }
+        boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
+        if (!is.status().needsLookUp() || !mayBeOurs()) {
+            row.setNextLookUpAt(null);
+        } else if (hinted || moved || (changed && wasIdle)) {
+            row.setNextLookUpAt(now.plus(DatabaseClock.between(now, row.getNotBefore())));
+        }
+        // The new attempt fences a look-up that is under way, because its reply may be older than this change.
+        if (changed || hinted) {
+            row.setAttempt(row.getAttempt() + 1);
+        }
+        row.update();
+        publish(was, is, moved);
+        return changed;
+    }
+
+    private void publish(Outflow was, Outflow is, boolean moved) {
+        boolean wasOutside = isPublished(before);
+        boolean isOutside = isPublished(row);
+        if (wasOutside && (!isOutside || moved)) {
+            RefundEvent.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
+        }
+        if (isOutside && (!wasOutside || moved || !Objects.equals(was.amount(), is.amount()))) {
+            RefundEvent.publish(sql, "outside.booked", row, is.state(), now);
+        }
+    }
+
+    /** Callers hear of a provider's refund that pays one of theirs by that refund's own events. */
+    private static boolean isPublished(OutflowsRecord row) {
+        Outflow outflow = Outflows.of(row);
+        return row.getScope() != null
+                && outflow.isConfirmed()
+                && (outflow.pays() == null || outflow.kind() != Outflow.Kind.REFUND);
+    }
+
+    /** Whether {@link #save} has stopped it from counting as confirmed. */
+    public boolean isNewlyReversed() {
+        return Outflows.of(before).isConfirmed() && !outflow().counts();
+    }
+
+    /** The scope and id of its payment; empty if it has none. */
+    public List<String> payment() {
+        return paymentOf(row);
+    }
+
+    /** Recounts its payment, and the one that it has left, if {@link #save} changed anything. */
+    public void recount() {
+        if (changed) {
+            Stream.of(paymentOf(before), paymentOf(row))
+                    .filter(payment -> !payment.isEmpty())
+                    .distinct()
+                    .forEach(payment -> Balances.recount(sql, payment.getFirst(), payment.getLast()));
+        }
+    }
+
+    private static List<String> paymentOf(OutflowsRecord row) {
+        return row.getScope() == null ? List.of() : List.of(row.getScope(), row.getPaymentId());
+    }
+}

@@ -1,0 +1,27 @@
+package dev.refundfence.store.payment;
+
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ProviderContract;
+
+/**
+ * Where a report about an outflow comes from, and how much it proves.
+ *
+ * @param failureIsFinal as {@link ProviderContract#isFailureFinal}; true where the contract is not at hand, because a look-up follows
+ */
+public record Origin(String provider, String account, Outflow.Source source, Grade grade, boolean failureIsFinal) {
+
+    /** How much a report proves. */
+    public enum Grade {
+        /** It only adds, and causes a look-up. */
+        HINT,
+        /** It was true once. */
+        PROOF,
+        /** It is newer than every other proof. */
+        CURRENT
+    }
+
+    /** The same origin, for something that it does not prove. */
+    public Origin asHint() {
+        return new Origin(provider, account, source, Grade.HINT, failureIsFinal);
+    }
+}

@@ -1,0 +1,283 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.PlainSql;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and converts rows of {@code outflows}, in the caller's transaction. Changes go through {@link LockedOutflow}. */
+public final class Outflows {
+
+    /** Joins {@code refund_jobs} with the outflow that it is booked as, even if that was returned later. */
+    public static final Condition IS_BOOKING = OUTFLOWS.SCOPE
+            .eq(REFUND_JOBS.SCOPE)
+            .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+            .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
+            .and(OUTFLOWS.BOOKED_AT.isNotNull());
+
+    private Outflows() {}
+
+    public static Condition is(String provider, String account, Outflow.Kind kind, String reference) {
+        return ofAccount(provider, account, kind).and(OUTFLOWS.REFERENCE.eq(reference));
+    }
+
+    public static Condition ofAccount(String provider, String account, Outflow.Kind kind) {
+        return OUTFLOWS.PROVIDER
+                .eq(provider)
+                .and(OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
+                .and(OUTFLOWS.KIND.eq(kind.word()));
+    }
+
+    public static Condition ofPayment(String scope, String paymentId) {
+        return OUTFLOWS.SCOPE.eq(scope).and(OUTFLOWS.PAYMENT_ID.eq(paymentId));
+    }
+
+    /** The provider's refund of that id, read without a lock; null if we never heard of it. */
+    public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
+        return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
+    }
+
+    /** Whether more than a file says which refund it pays. */
+    public static boolean isLinkTrusted(OutflowsRecord row) {
+        return row.getProven() != null
+                || row.getOverruled()
+                || !of(row).source().isRefutable();
+    }
+
+    /** Whether a file names the payment by one id only. It may be registered under another, which a look-up shows. */
+    static boolean mayLackAnId(Outflow.Source source, List<String> providerPaymentIds) {
+        return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
+    }
+
+    public static List<String> paymentIds(OutflowsRecord row) {
+        return Stream.of(row.getProviderPaymentId(), row.getOtherPaymentId())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    public static Outflow of(OutflowsRecord row) {
+        OutflowStatus.Doubt doubt = row.getHint() == null
+                ? null
+                : new OutflowStatus.Doubt(
+                        Status.of(row.getHint()),
+                        row.getHintRefutable(),
+                        row.getHintedAt(),
+                        row.getDenials(),
+                        row.getFirstDeniedAt(),
+                        row.getOverdue());
+        return new Outflow(
+                row.getId(),
+                Outflow.Kind.of(row.getKind()),
+                row.getReference(),
+                row.getJobId(),
+                row.getAssigned(),
+                row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
+                new OutflowStatus(
+                        Outflow.State.of(row.getState()),
+                        row.getProven() == null ? null : Status.of(row.getProven()),
+                        row.getOverruled(),
+                        doubt),
+                Outflow.Source.of(row.getSource()),
+                row.getCountedAt(),
+                row.getConfirmedAt());
+    }
+
+    static void store(OutflowsRecord row, OutflowStatus status) {
+        OutflowStatus.Doubt doubt = status.doubt();
+        row.setState(status.state().word());
+        row.setProven(status.proven() == null ? null : status.proven().word());
+        row.setOverruled(status.overruled());
+        row.setHint(doubt == null ? null : doubt.says().word());
+        row.setHintRefutable(doubt != null && doubt.refutable());
+        row.setHintedAt(doubt == null ? null : doubt.since());
+        row.setDenials(doubt == null ? 0 : doubt.denials());
+        row.setFirstDeniedAt(doubt == null ? null : doubt.firstDeniedAt());
+        row.setOverdue(doubt != null && doubt.overdue());
+    }
+
+    /** Books the usual refund, whose outflow nobody has reported before, with one statement. Returns false if one has. */
+    public static boolean tryToAddBooked(DSLContext sql, RefundJobsRecord job, Outflow.Source source, Instant now) {
+        // The server counts an inserted row as one and a changed row as two.
+        return 1
+                == PlainSql.execute(
+                        sql,
+                        "INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id,"
+                                + " amount_minor, currency, source, state, proven, counted_at, confirmed_at, booked_at)"
+                                + " VALUES (?, ?, 'refund', ?, ?, ?, ?, ?, ?, ?, 'confirmed', 'succeeded', ?, ?, ?)"
+                                + " ON DUPLICATE KEY UPDATE attempt = attempt + 1",
+                        job.getProvider(),
+                        job.getProviderAccount(),
+                        job.getProviderRefundId(),
+                        job.getScope(),
+                        job.getPaymentId(),
+                        job.getId(),
+                        job.getAmountMinor(),
+                        job.getCurrency(),
+                        source.word(),
+                        now,
+                        now,
+                        now);
+    }
+
+    /** The locked refund is no longer booked as any outflow. */
+    public static void unbook(DSLContext sql, RefundJobsRecord job) {
+        sql.update(OUTFLOWS)
+                .setNull(OUTFLOWS.BOOKED_AT)
+                .where(ofPayment(job.getScope(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
+                .and(OUTFLOWS.BOOKED_AT.isNotNull())
+                .execute();
+    }
+
+    /** Puts the due look-ups of these outflows first, because a send waits for them. */
+    public static void hurry(DSLContext sql, List<Outflow> awaited) {
+        sql.update(OUTFLOWS)
+                .set(OUTFLOWS.NEXT_LOOK_UP_AT, DatabaseClock.NOW)
+                .where(OUTFLOWS.ID.in(awaited.stream().map(Outflow::id).toList()))
+                .and(OUTFLOWS.NEXT_LOOK_UP_AT.lt(DatabaseClock.NOW))
+                .execute();
+    }
+
+    /** Counts a provider's word about a payment, and makes the read of that payment due. */
+    public static void hint(DSLContext sql, Origin origin, PaymentsRecord payment, PaymentHint hint) {
+        Money total = hint.refunded();
+        Money unexplained = total;
+        if (total != null && total.currency().equals(payment.getCurrency())) {
+            PaymentBooks books = Balances.books(sql, payment);
+            if (total.minor() <= books.refundedAtProvider()) {
+                return;
+            }
+            unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
+        }
+        LockedOutflow outflow =
+                LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, payment.getProviderPaymentId());
+        Outflow was = outflow.outflow();
+        outflow.belongTo(payment);
+        if (!was.counts()
+                || unexplained == null
+                || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
+            outflow.setAmount(unexplained);
+        }
+        // One row stands for all such hints, so an earlier dismissal says nothing about this one.
+        OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
+        outflow.hint(status.hinted(Status.UNKNOWN, false, true, outflow.now()));
+        outflow.save();
+        outflow.recount();
+    }
+
+    /**
+     * Stores lines of a settlement file that match none of our refunds; at most 1,000. Those of other payments take three
+     * statements together.
+     *
+     * @return those that may be of our payments, which the caller must still {@linkplain LockedOutflow#learn apply}
+     */
+    public static List<ReportedRefund> addUnmatched(DSLContext sql, Origin origin, List<ReportedRefund> lines) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (ReportedRefund line : lines.stream()
+                .sorted(Comparator.comparing(ReportedRefund::providerRefundId))
+                .toList()) {
+            List<String> ids = line.providerPaymentIds();
+            Money amount = line.amount();
+            boolean failed = line.status() == Status.FAILED;
+            Collections.addAll(
+                    values,
+                    origin.provider(),
+                    origin.account(),
+                    line.providerRefundId(),
+                    (failed ? Outflow.State.REVERSED : Outflow.State.REPORTED).word(),
+                    line.status().word(),
+                    ids.isEmpty() ? null : ids.getFirst(),
+                    ids.size() < 2 ? null : ids.getLast(),
+                    amount == null ? null : amount.minor(),
+                    amount == null ? null : amount.currency(),
+                    !failed && mayLackAnId(origin.source(), ids));
+        }
+        String row =
+                "(?, ?, ?, ?, ?, ?, ?, ?, ?, IF(?, UTC_TIMESTAMP(6), NULL), 'refund', 'settlement', TRUE, UTC_TIMESTAMP(6))";
+        PlainSql.execute(
+                sql,
+                "INSERT INTO outflows (provider, provider_account, reference, state, hint, provider_payment_id,"
+                        + " other_payment_id, amount_minor, currency, next_look_up_at, kind, source, hint_refutable,"
+                        + " hinted_at) VALUES " + String.join(", ", Collections.nCopies(lines.size(), row))
+                        + " ON DUPLICATE KEY UPDATE attempt = attempt",
+                values.toArray());
+        List<String> named = lines.stream()
+                .flatMap(line -> line.providerPaymentIds().stream())
+                .toList();
+        Set<String> ours = lockPayments(sql, origin.provider(), origin.account(), named).stream()
+                .map(PaymentsRecord::getProviderPaymentId)
+                .collect(Collectors.toSet());
+        Set<String> known = sql.select(OUTFLOWS.REFERENCE)
+                .from(OUTFLOWS.forceIndex("uk_outflows_once"))
+                .where(ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND), OUTFLOWS.SCOPE.isNotNull())
+                .and(OUTFLOWS.REFERENCE.in(
+                        lines.stream().map(ReportedRefund::providerRefundId).toList()))
+                .fetchSet(OUTFLOWS.REFERENCE);
+        return lines.stream()
+                .filter(line -> line.providerPaymentIds().isEmpty()
+                        || known.contains(line.providerRefundId())
+                        || line.providerPaymentIds().stream().anyMatch(ours::contains))
+                .toList();
+    }
+
+    /** Counts what was reported before this transaction registered the payment. Returns whether there is any. */
+    static boolean adopt(DSLContext sql, Payment.At at) {
+        // The locks wait for a hint that is being stored. UNION instead of OR, so that each half locks by its own
+        // index.
+        String half = "(SELECT id, provider, provider_account, scope FROM outflows WHERE %s = ? FOR UPDATE)";
+        List<Long> ids = sql
+                .fetch(
+                        half.formatted("provider_payment_id") + " UNION " + half.formatted("other_payment_id"),
+                        at.providerPaymentId(),
+                        at.providerPaymentId())
+                .stream()
+                .filter(row ->
+                        at.provider().equals(row.get(1)) && at.account().equals(row.get(2)) && row.get(3) == null)
+                .map(row -> row.get(0, Long.class))
+                .toList();
+        for (long id : ids) {
+            LockedOutflow outflow = LockedOutflow.lock(sql, id);
+            outflow.belongTo(sql.fetchSingle(PAYMENTS, Balances.is(at)));
+            outflow.save();
+            outflow.recount();
+        }
+        return !ids.isEmpty();
+    }
+
+    /** The registered ones among these payments. The lock waits for a payment that is being registered. */
+    public static List<PaymentsRecord> lockPayments(
+            DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
+        return providerPaymentIds.isEmpty()
+                ? List.of()
+                : sql.selectFrom(PAYMENTS.forceIndex("uk_payments_one_owner"))
+                        .where(PAYMENTS.PROVIDER.eq(provider))
+                        .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
+                        .forUpdate()
+                        .fetch();
+    }
+}

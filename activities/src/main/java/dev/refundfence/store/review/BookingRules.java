@@ -1,0 +1,109 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.Outflow.Kind;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules about the provider's refund that {@code confirm_succeeded} names. */
+record BookingRules(Situation situation) {
+
+    /** One operator may only book a confirmed outflow as an approved refund, within the threshold. */
+    boolean needsTwo(Details details, Staff staff) {
+        OutflowsRecord row = booked(details);
+        Money moved = details.moved(situation.ordered());
+        return row == null
+                || !Outflows.of(row).isConfirmed()
+                || !moved.equals(Outflows.of(row).amount())
+                || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
+                || situation.books().hasPaidAnother(row.getId(), situation.refund())
+                || situation.refund().refused()
+                || Holds.lacksApproval(situation.sql(), situation.row(), situation.history())
+                || !moved.currency().equals(situation.ordered().currency())
+                || !staff.mayDecideAlone(situation.ordered())
+                || !staff.mayDecideAlone(moved);
+    }
+
+    /** For the list of choices: the outflow that pays the refund, or else one that may have. */
+    Details likelyDetails() {
+        return Stream.concat(
+                        situation.own(Kind.REFUND).stream(),
+                        situation.books().mayHavePaid(situation.refund()).stream()
+                                .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.pays() == null))
+                .findFirst()
+                .map(outflow -> outflow.amount() == null
+                        ? Details.booking(outflow.reference(), null)
+                        : new Details(
+                                outflow.reference(),
+                                outflow.amount().minor(),
+                                outflow.amount().currency(),
+                                null,
+                                null))
+                .orElse(Details.NONE);
+    }
+
+    @Nullable
+    Refused refusal(Details details) {
+        OutflowsRecord row = booked(details);
+        if (situation.refund().state().isClosed()
+                && (row == null || !situation.row().getId().equals(row.getJobId()))) {
+            return new Refused(
+                    Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
+        }
+        if (row == null) {
+            return null;
+        }
+        Outflow outflow = Outflows.of(row);
+        boolean ofPayment =
+                row.getScope() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
+        if (!ofPayment || (outflow.pays() != null && !situation.row().getId().equals(outflow.pays()))) {
+            return taken();
+        }
+        if (!outflow.counts() && outflow.status().proven() != null) {
+            return new Refused(
+                    Obstacle.NOT_APPLICABLE,
+                    outflow.describe()
+                            + " has failed or was dismissed; if the customer has it, use confirm_outflow first");
+        }
+        Money reported = outflow.amount();
+        // Operators may overrule an amount that is only reported, but only by naming one.
+        boolean binding = outflow.status().proven() != null || details.movedMinor() == null;
+        return reported == null || !binding || reported.equals(details.moved(situation.ordered()))
+                ? null
+                : new Refused(
+                        Obstacle.MOVED_MINOR_INVALID,
+                        "the provider says that " + reported + " moved: give moved_minor " + reported.minor()
+                                + " and moved_currency " + reported.currency());
+    }
+
+    static Refused taken() {
+        return new Refused(
+                Obstacle.PROVIDER_REFUND_ID_TAKEN,
+                "the provider's refund of that id belongs to another refund or payment");
+    }
+
+    /** Whether the provider has named it in answer to our own key. */
+    boolean answersOurSend(Details details) {
+        return situation.own(Kind.REFUND).stream()
+                .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
+                        && !outflow.source().isRefutable());
+    }
+
+    private @Nullable OutflowsRecord booked(Details details) {
+        String id = details.providerRefundId();
+        return id == null
+                ? null
+                : Outflows.findRefund(
+                        situation.sql(),
+                        situation.row().getProvider(),
+                        situation.row().getProviderAccount(),
+                        id);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.RefundFacts;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.job.LostCommits;
+import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** What a refund's sends, including those that the database may have lost, allow operators to decide. Each method returns null if nothing stops it. */
+record OpenSends(Situation situation, ProviderContract contract) {
+
+    /** Before a decision that takes the refund as unpaid by the provider, and ends its look-ups. */
+    @Nullable
+    Refused beforeEnd() {
+        Refused refused = inFlight();
+        return refused == null ? unasked() : refused;
+    }
+
+    /** Before the refund is booked as a provider's refund that did not answer our own send. */
+    @Nullable
+    Refused beforeOtherBooking() {
+        return facts().lastUnansweredSendAt().isPresent() ? beforeEnd() : unasked();
+    }
+
+    @Nullable
+    Refused beforeResend() {
+        Refused refused = inFlight();
+        return refused == null
+                        && facts().isKeyTooOld(contract, situation.history().now())
+                ? new Refused(
+                        Obstacle.KEY_TOO_OLD,
+                        "the provider may have forgotten the key: a send now could be a second refund")
+                : refused;
+    }
+
+    private @Nullable Refused inFlight() {
+        Duration untilArrived = DatabaseClock.between(
+                situation.history().now(),
+                facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
+        return untilArrived.isPositive() && !isEverySendDeclined()
+                ? new Refused(
+                        Obstacle.TOO_EARLY,
+                        "a send may still be carried out; decide in " + OperatorText.time(untilArrived),
+                        untilArrived)
+                : null;
+    }
+
+    // Only a refund in review can be looked up again.
+    private @Nullable Refused unasked() {
+        if (situation.refund().state() != RefundState.MANUAL_REVIEW) {
+            return null;
+        }
+        if (mayHaveLostSend()) {
+            return new Refused(
+                    Obstacle.LOOK_UP_FIRST,
+                    "the database changed servers and may have lost a send: once it is resumed with --new-database, use"
+                            + " look_up_again first");
+        }
+        boolean unasked = contract.lookup().findsWithoutId()
+                && facts().lastUnansweredSendAt()
+                        .filter(sent -> !facts().isLookedUpSince(arrivesBy(sent)))
+                        .isPresent();
+        return unasked
+                ? new Refused(
+                        Obstacle.LOOK_UP_FIRST,
+                        "a send may have been carried out after the last look-up: use look_up_again first")
+                : null;
+    }
+
+    private boolean mayHaveLostSend() {
+        RefundHistory history = situation.history();
+        Instant adoptedAt = history.adoptedAt();
+        // Other refunds may never get a not-found, because the provider shows them or a refund like them. A look-up
+        // must do.
+        boolean needsNotFound = isEverySendDeclined();
+        return history.serverChanged()
+                || (adoptedAt != null
+                        && LostCommits.needsLookUp(
+                                situation.sql(), situation.row().getId())
+                        && (needsNotFound || !facts().isLookedUpSince(adoptedAt)));
+    }
+
+    private boolean isEverySendDeclined() {
+        return !facts().hasSendInDoubt(contract) && facts().hasDeclinedSend();
+    }
+
+    private Instant arrivesBy(Instant sent) {
+        return sent.plus(contract.timeLimits().maxInFlight());
+    }
+
+    private RefundFacts facts() {
+        return situation.history().facts(situation.row());
+    }
+}

@@ -1,0 +1,202 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
+
+import dev.refundfence.refund.Cause;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.job.LostCommits;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.review.ResolutionAnswer.Applied;
+import java.util.Objects;
+import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a resolution that its rules have allowed under the same locks. An outflow is locked after its payment here, which is out of
+ * order; the server ends the rare deadlock, and the transaction is tried again.
+ *
+ * @param locked the refund that the resolution is about, or that its outflow pays; null if neither
+ */
+record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
+
+    /** A transfer may be made as soon as it is proposed, so it counts from then on. */
+    void countTransfer() {
+        Resolution resolution = proposed.resolution();
+        if (resolution == Resolution.PAID_ANOTHER_WAY || resolution == Resolution.RECORD_TRANSFER) {
+            LockedOutflow transfer = transfer();
+            if (!transfer.outflow().counts()) {
+                transfer.set(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
+            }
+            EvidenceRule.save(sql(), locked, transfer, resolution.word());
+        }
+    }
+
+    /** {@code approver} is null if no approval was needed. */
+    ResolutionAnswer apply(@Nullable String approver) {
+        proposed.markApplied(approver, DatabaseClock.read(sql()));
+        ReviewResolutionsRecord row = proposed.row();
+        switch (proposed.resolution()) {
+            case CONFIRM_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+            case DISMISS_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
+            case RECORD_TRANSFER -> overrule(transfer(), Outflow.State.CONFIRMED);
+            case ACCEPT_DIFFERENCE ->
+                sql().update(CASES)
+                        .set(CASES.ACCEPTED, true)
+                        .where(CASES.ID.eq(row.getCaseId()))
+                        .execute();
+            default ->
+                decide(
+                        Objects.requireNonNull(locked),
+                        row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
+        }
+        return new Applied(row.getId(), locked == null ? null : locked.row.getId(), false);
+    }
+
+    private void overrule(LockedOutflow outflow, Outflow.State state) {
+        outflow.set(outflow.outflow().status().overruledAs(state));
+        EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
+    }
+
+    private void decide(LockedRefund refund, String actor) {
+        RefundJobsRecord row = refund.row;
+        Cause cause = Cause.of(proposed.resolution().word());
+        String reason = proposed.row().getReason();
+        switch (proposed.resolution()) {
+            case CONFIRM_SUCCEEDED -> book(refund);
+            case CONFIRM_NOTHING_MOVED -> endUnpaid(refund, cause);
+            case PAID_ANOTHER_WAY -> {
+                LockedOutflow transfer = transfer();
+                transfer.set(transfer.outflow().status().overruledAs(Outflow.State.CONFIRMED));
+                transfer.save();
+                endUnpaid(refund, cause);
+            }
+            case ALREADY_PAID -> {
+                answer(proposed.row().getOutflowId(), null, true);
+                endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
+            }
+            default -> {
+                if (cause == Cause.BOTH_OWED) {
+                    answerBothOwed();
+                    if (!rules.resumesSend()) {
+                        return;
+                    }
+                }
+                // An earlier send_again and its success may be among lost commits.
+                boolean send = cause != Cause.LOOK_UP_AGAIN && !LostCommits.needsLookUp(sql(), row.getId());
+                row.setNextAction((send ? NextAction.SEND : NextAction.RECONCILE).word());
+                row.setNextRunAt(refund.now());
+                // Callers see this column, so the operator's text goes only into the transition.
+                row.setPendingReason("reviewed: " + cause.word());
+                reason = row.getNextAction() + ": " + reason;
+            }
+        }
+        Transitions.apply(refund, cause, actor, reason);
+    }
+
+    private void book(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        String id = Objects.requireNonNull(proposed.details().providerRefundId());
+        Money moved = proposed.details().moved(Jobs.amount(row));
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.REFUND, id);
+        outflow.bookAs(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
+        // A proof may have been waiting for the payment's lock. Its amount stays, and the recount lists the difference.
+        if (outflow.outflow().status().proven() == null) {
+            outflow.setAmount(moved);
+        }
+        outflow.hint(outflow.outflow().status().booked(outflow.now()));
+        outflow.save();
+        row.setProviderRefundId(id);
+        row.setMovedMinor(moved.minor());
+        row.setMovedCurrency(moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        row.setFailureCode(null);
+    }
+
+    private void endUnpaid(LockedRefund refund, Cause code) {
+        RefundJobsRecord row = refund.row;
+        row.setFailureCode(code.word());
+        // It was booked under an id that has turned out to be another refund's.
+        if (refund.state() == RefundState.SUCCEEDED && code == Cause.CONFIRM_NOTHING_MOVED) {
+            Outflows.unbook(sql(), row);
+            row.setProviderRefundId(null);
+            row.setMovedMinor(null);
+            row.setMovedCurrency(null);
+        }
+    }
+
+    private void answerBothOwed() {
+        PaymentBooks books = rules.situation().books();
+        PaymentBooks.Refund refund = rules.situation().refund();
+        books.suspectsOfTransfer(refund).forEach(outflow -> answer(outflow.id(), null, false));
+        books.laterRefunds(refund).forEach(later -> answer(null, later.id(), false));
+    }
+
+    private void answer(@Nullable Long outflow, @Nullable Long laterRefund, boolean paid) {
+        ReviewResolutionsRecord row = proposed.row();
+        sql().insertInto(SUSPECT_ANSWERS)
+                .set(SUSPECT_ANSWERS.SCOPE, row.getScope())
+                .set(SUSPECT_ANSWERS.PAYMENT_ID, row.getPaymentId())
+                .set(SUSPECT_ANSWERS.JOB_ID, row.getJobId())
+                .set(SUSPECT_ANSWERS.OUTFLOW_ID, outflow)
+                .set(SUSPECT_ANSWERS.LATER_JOB_ID, laterRefund)
+                .set(SUSPECT_ANSWERS.PAID, paid)
+                .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
+                .execute();
+    }
+
+    /** The transfer that counts for the refund already, or else this proposal's own. */
+    private LockedOutflow transfer() {
+        Situation situation = rules.situation();
+        Situation.Job job = situation.job();
+        Optional<Outflow> made = job == null
+                ? Optional.empty()
+                : situation.books().paying(situation.refund()).stream()
+                        .filter(outflow -> outflow.kind() == Outflow.Kind.TRANSFER)
+                        .findFirst();
+        if (made.isPresent()) {
+            return LockedOutflow.lock(sql(), made.get().id());
+        }
+        LockedOutflow transfer = LockedOutflow.lockOrAdd(
+                sql(),
+                origin(),
+                Outflow.Kind.TRANSFER,
+                "resolution-" + proposed.row().getId());
+        transfer.belongTo(situation.payment());
+        if (job != null) {
+            transfer.pay(job.row());
+        }
+        transfer.setAmount(
+                job == null
+                        ? new Money(
+                                proposed.row().getMovedMinor(),
+                                situation.payment().getCurrency())
+                        : Jobs.amount(job.row()));
+        return transfer;
+    }
+
+    private Origin origin() {
+        PaymentsRecord payment = rules.situation().payment();
+        return new Origin(
+                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
+    }
+
+    private DSLContext sql() {
+        return rules.situation().sql();
+    }
+}

@@ -1,0 +1,219 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.refund.CaseReason;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.Sha256;
+import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Cases;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that a decision rests on. They are consistent if the refund and the payment were locked before they were read.
+ *
+ * @param job null for a decision about the payment
+ * @param newest the newest resolution about the same refund or payment; null if there is none
+ */
+record Situation(
+        DSLContext sql,
+        PaymentsRecord payment,
+        PaymentBooks books,
+        List<CasesRecord> cases,
+        @Nullable Job job,
+        @Nullable ReviewResolutionsRecord newest) {
+
+    private static final int VERSION_LENGTH = 32;
+
+    /** A refund's row and its history. */
+    record Job(RefundJobsRecord row, RefundHistory history) {}
+
+    static Situation read(DSLContext sql, PaymentsRecord payment, @Nullable Job job) {
+        ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
+                .where(isAbout(payment, job))
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(1)
+                .fetchOne();
+        return new Situation(sql, payment, Balances.books(sql, payment), Cases.of(sql, payment), job, newest);
+    }
+
+    /** The same, after this transaction has changed something. */
+    Situation readAgain() {
+        return read(sql, payment, job);
+    }
+
+    /** Selects the resolutions about the same refund or payment. */
+    Condition resolutions() {
+        return isAbout(payment, job);
+    }
+
+    private static Condition isAbout(PaymentsRecord payment, @Nullable Job job) {
+        return REVIEW_RESOLUTIONS
+                .SCOPE
+                .eq(payment.getScope())
+                .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(payment.getPaymentId()))
+                .and(
+                        job == null
+                                ? REVIEW_RESOLUTIONS.JOB_ID.isNull()
+                                : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
+    }
+
+    /** This and the next four are only for a decision about a refund. */
+    RefundJobsRecord row() {
+        return Objects.requireNonNull(job).row();
+    }
+
+    RefundHistory history() {
+        return Objects.requireNonNull(job).history();
+    }
+
+    Money ordered() {
+        return Jobs.amount(row());
+    }
+
+    /** The outflows of this kind that count for the refund. */
+    List<Outflow> own(Outflow.Kind kind) {
+        return books.paying(refund()).stream()
+                .filter(outflow -> outflow.kind() == kind)
+                .toList();
+    }
+
+    PaymentBooks.Refund refund() {
+        return books.refund(Objects.requireNonNull(job).row().getId());
+    }
+
+    /** Null unless the payment has an outflow with this id. */
+    @Nullable
+    Outflow outflow(@Nullable Long id) {
+        return books.outflows().stream()
+                .filter(outflow -> Objects.equals(id, outflow.id()))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Null unless the payment has a case with this id. */
+    @Nullable
+    CasesRecord storedCase(@Nullable Long id) {
+        return cases.stream()
+                .filter(stored -> stored.getId().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** The money that a resolution with these details is about. Null if the outflow or the case that they name is gone. */
+    @Nullable
+    Money amount(Proposal.Details details) {
+        if (job != null) {
+            return details.moved(Jobs.amount(job.row()));
+        }
+        Outflow outflow = outflow(details.outflow());
+        if (outflow != null) {
+            return new Money(books.counted(outflow), payment.getCurrency());
+        }
+        CasesRecord stored = storedCase(details.caseId());
+        Long minor = stored == null ? details.movedMinor() : stored.getAmountMinor();
+        return minor == null ? null : new Money(minor, payment.getCurrency());
+    }
+
+    private List<Outflow> outflows() {
+        return books.outflows().stream()
+                .filter(outflow -> job == null || job.row().getId().equals(outflow.pays()))
+                .toList();
+    }
+
+    private List<Outflow> suspects() {
+        return job == null
+                ? List.of()
+                : Stream.concat(
+                                books.mayHavePaid(refund()).stream(),
+                                books.awaited().stream()
+                                        .filter(outflow -> !job.row().getId().equals(outflow.pays())))
+                        .toList();
+    }
+
+    private List<String> laterRefunds() {
+        return job == null
+                ? List.of()
+                : books.laterRefunds(refund()).stream()
+                        .map(PaymentBooks.Refund::operationKey)
+                        .toList();
+    }
+
+    private List<CasesRecord> ownCases() {
+        return cases.stream()
+                .filter(stored -> job == null || job.row().getId().equals(stored.getJobId()))
+                .toList();
+    }
+
+    String version() {
+        List<@Nullable Object> facts = new ArrayList<>();
+        Collections.addAll(
+                facts,
+                payment.getScope(),
+                payment.getPaymentId(),
+                payment.getDisputed(),
+                newest == null ? null : newest.getId(),
+                Stream.concat(outflows().stream(), suspects().stream())
+                        .map(Outflow::facts)
+                        .toList(),
+                laterRefunds(),
+                ownCases().stream()
+                        .map(stored -> stored.getId() + " " + stored.getAccepted())
+                        .toList());
+        if (job != null) {
+            RefundJobsRecord row = job.row();
+            Collections.addAll(
+                    facts,
+                    row.getId(),
+                    row.getState(),
+                    row.getAttempt(),
+                    job.history().observations().size());
+        }
+        return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
+    }
+
+    Standing standing(List<Standing.Choice> choices) {
+        String version = version();
+        boolean waits = newest != null
+                && newest.getStatus().equals(Resolutions.WAITING)
+                && newest.getVersion().equals(version);
+        return new Standing(
+                version,
+                choices,
+                outflows().stream().map(books::entry).toList(),
+                suspects().stream().map(books::entry).toList(),
+                laterRefunds(),
+                payment.getDisputed(),
+                ownCases().stream().map(this::shown).toList(),
+                waits ? Objects.requireNonNull(newest).getId() : null);
+    }
+
+    private Standing.StoredCase shown(CasesRecord row) {
+        return new Standing.StoredCase(
+                row.getId(),
+                CaseReason.of(row.getReason()),
+                row.getJobId() == null
+                        ? null
+                        : sql.fetchValue(REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.ID.eq(row.getJobId())),
+                row.getOutflowId(),
+                row.getAmountMinor(),
+                row.getOpenedAt(),
+                row.getAccepted());
+    }
+}

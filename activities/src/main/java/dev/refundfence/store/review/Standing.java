@@ -1,0 +1,52 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.refund.CaseReason;
+import dev.refundfence.refund.PaymentBooks;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator decides on: the facts about a refund or a payment, and the choices that they leave.
+ *
+ * @param version a digest of these facts, which a decision must repeat
+ * @param choices the resolutions that apply, the safest first
+ * @param outflows those that pay the refund, or all of the payment; the oldest first
+ * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
+ * @param laterRefunds the operation keys of later refunds that may be for the same debt
+ * @param cases those of the refund, or all of the payment
+ * @param proposal the id of the proposal that can be approved now; null if there is none
+ */
+public record Standing(
+        String version,
+        List<Choice> choices,
+        List<PaymentBooks.Entry> outflows,
+        List<PaymentBooks.Entry> suspects,
+        List<String> laterRefunds,
+        boolean disputed,
+        List<StoredCase> cases,
+        @Nullable Long proposal) {
+
+    /**
+     * A resolution that applies.
+     *
+     * @param needsApproval whether a second operator must approve it; a booking may need one for what it names even if this is false
+     * @param obstacle why it would be refused now; null if it may be offered
+     */
+    public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
+
+    /** A case. {@code operationKey} and {@code outflow} are null if it concerns none; the amount is in the payment's currency. */
+    public record StoredCase(
+            long id,
+            CaseReason reason,
+            @Nullable String operationKey,
+            @Nullable Long outflow,
+            long amountMinor,
+            Instant since,
+            boolean accepted) {}
+
+    /** The choices without an obstacle. */
+    public List<Choice> offered() {
+        return choices.stream().filter(choice -> choice.obstacle() == null).toList();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.refundfence.store.settlement;
+
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.store.settlement.Statement.InBooks;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chargebacks and reversals of one dispute in a file, and the rules that name their difference from the books. Pure.
+ *
+ * @param here its lines in this file, in their order; not empty
+ * @param everywhere its lines in all files of the account, this one included
+ * @param outflow null if the books have never heard of it
+ * @param inBooks null unless that outflow is of a registered payment
+ */
+record ComparedDispute(
+        List<SettlementLine> here,
+        List<SettlementLine> everywhere,
+        @Nullable Outflow outflow,
+        @Nullable InBooks inBooks) {
+
+    /** Null if file and books agree, or the payment is not ours. Each difference is open. */
+    @Nullable
+    DifferenceKind difference() {
+        if (outflow == null || inBooks == null) {
+            boolean mayBeOurs = everywhere.stream()
+                    .allMatch(line -> line.providerPaymentIds().isEmpty());
+            return mayBeOurs && isTaken() ? DifferenceKind.CHARGEBACK : null;
+        }
+        if (!isTaken()) {
+            return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
+        }
+        if (outflow.isConfirmed()) {
+            return here.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
+                    ? DifferenceKind.OTHER_AMOUNT
+                    : null;
+        }
+        return isSettledAsReversed() ? null : DifferenceKind.CHARGEBACK;
+    }
+
+    /**
+     * The lines to store as hints, chargebacks first: a reversal in a file must not keep its chargeback from counting.
+     * Those of other payments are among them, because their payment may be registered later.
+     */
+    List<SettlementLine> evidence() {
+        boolean isDismissed =
+                isSettledAsReversed() && outflow != null && outflow.status().overruled();
+        if (isDismissed || (isSettledAsReversed() && !isTaken())) {
+            return List.of();
+        }
+        return here.stream()
+                .filter(line -> line.status() == Status.CHARGEBACK || !isTaken())
+                .sorted(Comparator.comparing(SettlementLine::status))
+                .toList();
+    }
+
+    /** Whether all files together say that the customer has the money. A second chargeback can follow a reversal. */
+    private boolean isTaken() {
+        return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+    }
+
+    private long entries(Status status) {
+        return everywhere.stream()
+                .filter(line -> line.status() == status)
+                .map(SettlementLine::entry)
+                .distinct()
+                .count();
+    }
+
+    /** Whether the provider, or two operators, have said that we keep the money. */
+    private boolean isSettledAsReversed() {
+        return outflow != null
+                && !outflow.counts()
+                && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
+    }
+}

@@ -1,0 +1,288 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.activity.DashboardProvider.Form;
+import dev.refundfence.activity.DashboardProvider.Refund;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderContract.LookupPromise;
+import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.Together;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Look-ups of the outflows of a payment of 100.00 EUR, by each way that a contract may have. */
+@Tag("service")
+class OutflowLookUpTest {
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static StoreFixture store;
+
+    private final List<Way> asked = new ArrayList<>();
+    private List<Way> ways = DashboardProvider.CONTRACT.lookup().ways();
+    private ProviderResult scripted;
+    private Status sendsEndAs = Status.SUCCEEDED;
+
+    private final DashboardProvider provider = new DashboardProvider("ways-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderContract contract() {
+            return CONTRACT.with(
+                    ways.isEmpty() ? LookupPromise.NONE : new LookupPromise(ways, Duration.ZERO, 1, Duration.ZERO, 1));
+        }
+
+        @Override
+        public ProviderResult send(CallOrder order) {
+            make(order.providerKey().value(), order.amount().minor()).status = sendsEndAs;
+            ProviderResult result = super.send(order);
+            return scripted == null ? result : scripted;
+        }
+
+        @Override
+        public ProviderResult find(String id) {
+            asked.add(Way.PROVIDER_ID);
+            return scripted == null ? super.find(id) : scripted;
+        }
+
+        @Override
+        public ProviderResult lookUp(CallOrder order, Way way) {
+            asked.add(way);
+            if (way == Way.LIST_BY_PAYMENT && listHidesAll) {
+                return new ProviderResult(new ProviderOutcome.NotFound("in the list"), null);
+            }
+            return way == Way.MERCHANT_REFERENCE ? super.send(order) : super.lookUp(order, way);
+        }
+    };
+    private boolean listHidesAll;
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
+    void the_return_of_our_refund_is_proven_by_any_way(Way way) {
+        ways = List.of(way);
+        long job = comesBack();
+        assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
+
+        books.lookUp();
+
+        assertThat(asked).containsExactly(way);
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(books.woken).containsExactly(store.rows.key(job));
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void without_a_way_the_hint_of_a_return_is_a_case_after_a_day() {
+        ways = List.of();
+        long job = comesBack();
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(asked).isEmpty();
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
+    void a_refund_that_the_provider_denies_is_dropped_only_if_a_file_told_of_it(Way way) {
+        ways = List.of(way);
+        byHand(500);
+        books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
+        books.importLine(
+                provider.event(new Refund("re-typed", null, 1_000), Form.FULL).refund());
+
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("reversed 0", "reported 3000", "confirmed 500");
+        assertThat(books.cases()).isEmpty();
+
+        books.aDayPasses();
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("reversed 0", "reported 3000", "confirmed 500");
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void our_key_cannot_find_a_refund_made_elsewhere_so_it_is_a_case_after_a_day() {
+        ways = List.of(Way.MERCHANT_REFERENCE);
+        byHand(3_000);
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(asked).isEmpty();
+        assertThat(books.entries()).containsExactly("reported 3000");
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_pending_refund_made_elsewhere_is_polled_until_it_has_ended() {
+        Refund refund = byHand(3_000);
+        refund.status = Status.PENDING;
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+
+        refund.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void our_own_pending_refund_is_polled_only_by_its_claims() {
+        sendsEndAs = Status.PENDING;
+        books.turn(books.accept(3_000));
+
+        assertThat(books.lookUp()).isTrue();
+
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void the_id_in_a_hint_completes_a_refund_that_the_list_hides() {
+        listHidesAll = true;
+        scripted = DashboardProvider.silence();
+        long job = books.accept(3_000);
+        books.turn(job);
+        scripted = null;
+
+        books.tell(provider.event(provider.refunds.getFirst(), Form.FULL));
+        books.lookUp();
+        books.turn(job);
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(provider.refunds).hasSize(1);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void a_look_up_has_one_holder_and_an_old_reply_does_not_undo_a_newer_one() {
+        Refund refund = byHand(3_000);
+        ProviderEvent success = provider.event(refund, Form.FULL);
+        OutflowLookUps.Claim old = claim(refund).orElseThrow();
+        assertThat(claim(refund)).isEmpty();
+
+        refund.status = Status.FAILED;
+        books.lookUp();
+        books.lookUps.writeShown(old, success, provider.contract());
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    @Test
+    void a_change_that_is_reported_during_a_look_up_gets_a_look_up_of_its_own() {
+        Refund refund = byHand(3_000);
+        ProviderEvent success = provider.event(refund, Form.FULL);
+        OutflowLookUps.Claim slow = claim(refund).orElseThrow();
+        refund.status = Status.FAILED;
+        books.tell(provider.event(refund, Form.THIN));
+
+        books.lookUps.writeShown(slow, success, provider.contract());
+        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    @Test
+    void a_denial_of_a_superseded_look_up_refutes_nothing() {
+        Refund refund = provider.make(null, 3_000);
+        books.importLine(provider.event(refund, Form.FULL).refund());
+        OutflowLookUps.Claim lost = claim(refund).orElseThrow();
+        scripted = DashboardProvider.silence();
+        books.lookUp();
+
+        books.lookUps.writeUnshown(lost, new ProviderOutcome.NotFound("by its id"), provider.contract());
+
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
+    @Test
+    void twelve_claims_at_the_same_time_have_one_winner() {
+        Refund refund = byHand(3_000);
+
+        List<Boolean> granted =
+                Together.run(Collections.nCopies(12, () -> claim(refund).isPresent()));
+
+        assertThat(granted).containsOnlyOnce(true);
+    }
+
+    @Test
+    void retry_after_ends_the_round_and_outlasts_a_new_hint() {
+        byHand(1_000);
+        Refund newest = byHand(3_000);
+        scripted = new ProviderResult(new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
+
+        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        books.tell(provider.event(newest, Form.THIN));
+
+        assertThat(asked).hasSize(1);
+        var row = store.rows.outflow(newest.id);
+        assertThat(row.getNextLookUpAt()).isAfterOrEqualTo(row.getCountedAt().plus(Duration.ofMinutes(50)));
+    }
+
+    @Test
+    void look_ups_go_on_after_the_case_has_opened_and_a_proof_closes_it() {
+        byHand(3_000);
+        scripted = DashboardProvider.silence();
+        books.aDayPasses();
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("hint_unproven");
+
+        scripted = null;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    /** Our refund of 30.00 EUR succeeds and comes back, and a hint says so. */
+    private long comesBack() {
+        long job = books.accept(3_000);
+        books.turn(job);
+        Refund ours = provider.refunds.getFirst();
+        ours.status = Status.FAILED;
+        books.tell(provider.event(ours, Form.FULL));
+        return job;
+    }
+
+    private Refund byHand(long minor) {
+        Refund refund = provider.make(null, minor);
+        books.tell(provider.event(refund, Form.FULL));
+        return refund;
+    }
+
+    private Optional<OutflowLookUps.Claim> claim(Refund refund) {
+        return books.lookUps.claim(store.rows.outflow(refund.id).getId(), provider.contract());
+    }
+}

@@ -1,0 +1,215 @@
+package dev.refundfence.store.race;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.store.StoreFixture.ACCOUNT;
+import static dev.refundfence.store.StoreFixture.CONTRACT;
+import static dev.refundfence.store.StoreFixture.LEDGER;
+import static dev.refundfence.store.StoreFixture.SHOP;
+
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jooq.DSLContext;
+
+/** A payment of 100.00 EUR at the start of a race, and the steps that may meet there. Every refund is of 15.00 EUR. */
+final class OutflowScene {
+
+    private static final Money AMOUNT = new Money(1_500, "EUR");
+
+    enum Start {
+        /** The payment is not registered. */
+        UNREGISTERED,
+        /** Its refund's holder has stored a success, and has not written. */
+        ANSWERED,
+        /** A hint has reported a refund from the dashboard, and its look-up is claimed. */
+        LOOKING_UP,
+        /** Its refund is in review, and "nothing moved" waits for its approval. */
+        RELEASE_PROPOSED,
+        /** Its refund has failed, and a transfer waits for its approval. */
+        TRANSFER_PROPOSED
+    }
+
+    /** An outside hint is about a refund from the provider's dashboard. */
+    enum Step {
+        REGISTER,
+        NEW_REFUND,
+        WRITE,
+        OWN_HINT,
+        OWN_FAILURE_PROOF,
+        OUTSIDE_HINT,
+        OUTSIDE_FAILURE_HINT,
+        SHOWN,
+        NOT_FOUND,
+        APPROVE
+    }
+
+    private final StoreFixture store;
+    private final String payment = UUID.randomUUID().toString();
+    private Fence holder;
+    private String providerKey;
+    private OutflowLookUps.Claim lookUp;
+    private long proposal;
+    private String effect;
+
+    OutflowScene(StoreFixture store, Start start) {
+        this.store = store;
+        if (start != Start.UNREGISTERED) {
+            take(Step.REGISTER, store.transactions);
+        }
+        switch (start) {
+            case UNREGISTERED -> {}
+            case ANSWERED -> {
+                send();
+                store.answered(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
+            }
+            case LOOKING_UP -> {
+                take(Step.OUTSIDE_HINT, store.transactions);
+                long id = store.transactions.read(this::outflows).getFirst().getId();
+                lookUp = lookUps(store.transactions).claim(id, CONTRACT).orElseThrow();
+            }
+            case RELEASE_PROPOSED -> {
+                send();
+                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
+                store.toReview(store.takenOver(holder));
+                // In bulk, even a small amount needs a second operator.
+                propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.Manner.IN_BULK);
+            }
+            case TRANSFER_PROPOSED -> {
+                send();
+                store.answered(holder, NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
+                store.writes.write(holder);
+                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
+                propose(Resolution.PAID_ANOTHER_WAY, Resolutions.Manner.SINGLY);
+            }
+        }
+    }
+
+    private void send() {
+        holder = store.claimed(store.accepted(payment));
+        store.begin(holder, NextAction.SEND);
+        providerKey = store.rows.job(holder.jobId()).getProviderKey();
+    }
+
+    private void propose(Resolution resolution, Resolutions.Manner manner) {
+        ResolutionAnswer answer =
+                store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
+        proposal = ((ResolutionAnswer.AwaitingApproval) answer).id();
+        effect = new Reviews(store.transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+    }
+
+    /** Takes the step and returns the code of its result. */
+    String take(Step step, Transactions over) {
+        return switch (step) {
+            case REGISTER ->
+                RaceStep.word(new Payments(over)
+                        .register(new Payment(
+                                SHOP, payment, new Payment.At(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
+            case NEW_REFUND ->
+                RaceStep.word(new RefundIntake(over, StoreFixture::contract)
+                        .accept(StoreFixture.request(payment, AMOUNT.minor())));
+            case WRITE -> RaceStep.word(new FencedWrites(over, "worker-1", StoreFixture::contract).write(holder));
+            case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
+            case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
+            case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);
+            case OUTSIDE_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
+            case SHOWN -> {
+                lookUps(over).writeShown(lookUp, event(false, Status.SUCCEEDED), CONTRACT);
+                yield "written";
+            }
+            case NOT_FOUND -> {
+                lookUps(over).writeUnshown(lookUp, new ProviderOutcome.NotFound("by id"), CONTRACT);
+                yield "written";
+            }
+            case APPROVE ->
+                RaceStep.word(new Resolutions(over, StoreFixture::contract, StoreFixture.STAFF)
+                        .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
+        };
+    }
+
+    private static OutflowLookUps lookUps(Transactions over) {
+        return new OutflowLookUps(over, Duration.ofHours(1));
+    }
+
+    private ProviderEvent event(boolean own, Status status) {
+        var refund = new ReportedRefund((own ? "own-" : "outside-") + payment, List.of(payment), AMOUNT, status);
+        return new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.About(own ? providerKey : null, refund.providerRefundId()),
+                order -> refund.outcome(),
+                new CallResult.Reply(status.word(), AMOUNT, "{}"),
+                refund);
+    }
+
+    private static String store(Transactions over, ProviderEvent event, boolean proof) {
+        return RaceStep.word(
+                new EvidenceInbox(over).store(new EvidenceInbox.EvidenceSource(LEDGER, ACCOUNT, proof), event));
+    }
+
+    /** The payment's rows, without ids and times, sorted. */
+    List<String> facts() {
+        List<String> facts = store.transactions.read(this::facts);
+        if (holder != null) {
+            facts.add("refund " + store.rows.job(holder.jobId()).getState());
+            facts.add("causes " + store.rows.causes(holder.jobId()));
+            facts.add("events " + store.rows.events(holder.jobId()));
+            facts.add("unread " + store.rows.unread(holder.jobId()).size());
+        }
+        return facts.stream().sorted().toList();
+    }
+
+    private List<String> facts(DSLContext sql) {
+        List<String> facts = new ArrayList<>();
+        PaymentsRecord row = Balances.find(sql, SHOP.value(), payment);
+        facts.add("reserved " + row.getReservedMinor());
+        facts.add("refunded " + row.getRefundedMinor());
+        facts.add("outside " + row.getOutsideMinor());
+        PaymentBooks books = Balances.books(sql, row);
+        books.cases().forEach(one -> facts.add("case " + one.reason().word()));
+        for (Outflow outflow : books.outflows()) {
+            String name = outflow.reference().replaceAll("-.*", " ");
+            facts.add(name + outflow.state().word());
+            facts.add(name + (outflow.status().isInDoubt() ? "in doubt" : "certain"));
+        }
+        for (OutflowsRecord outflow : outflows(sql)) {
+            boolean due = outflow.getNextLookUpAt() != null
+                    && !outflow.getNextLookUpAt().isAfter(DatabaseClock.read(sql));
+            facts.add(outflow.getReference().replaceAll("-.*", " ") + (due ? "due" : "not due"));
+        }
+        return facts;
+    }
+
+    private List<OutflowsRecord> outflows(DSLContext sql) {
+        return sql.fetch(OUTFLOWS, OUTFLOWS.SCOPE.eq(SHOP.value()), OUTFLOWS.PAYMENT_ID.eq(payment));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.store.review.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.Blocked;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.PausePoint;
+import dev.refundfence.store.database.Paused;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.review.Approvals.Answer;
+import dev.refundfence.store.review.Proposal.Details;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may approve a refund, and that an approval covers the other money of its payment. */
+@Tag("service")
+class ApprovalDecisionsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final Approvals approvals = withStaff(StoreFixture.STAFF.roles());
+    private final String payment = store.payment();
+    private final RefundKey key = asked();
+    private final String digest = approvals.waiting(key).digest();
+
+    private Approvals withStaff(Map<String, Set<Staff.Role>> roles) {
+        return new Approvals(store.transactions, new DailyLimits(Map.of()), new Staff(roles, Map.of()));
+    }
+
+    private RefundKey asked() {
+        RefundRequest request = StoreFixture.request(payment, 1_500);
+        store.acceptances.accept(request, "ann");
+        return request.key();
+    }
+
+    @Test
+    void approving_needs_an_approver_and_rejecting_either_role() {
+        Approvals reviewers = withStaff(Map.of("ann", Set.of(Staff.Role.REVIEWER), "bob", Set.of(Staff.Role.REVIEWER)));
+
+        assertThat(reviewers.approve(key, digest, "bob")).isEqualTo(Answer.ROLE_MISSING);
+        assertThat(reviewers.reject(key, digest, "no", "vera")).isEqualTo(Answer.ROLE_MISSING);
+        assertThat(reviewers.reject(key, digest, "no", "bob")).isEqualTo(Answer.APPLIED);
+    }
+
+    @Test
+    void request_of_someone_who_is_no_longer_a_reviewer_can_only_be_rejected() {
+        Approvals withoutAnn = withStaff(Map.of("bob", Set.of(Staff.Role.APPROVER)));
+
+        assertThat(withoutAnn.approve(key, digest, "bob")).isEqualTo(Answer.AUTHOR_REMOVED);
+        assertThat(withoutAnn.reject(key, digest, "no", "bob")).isEqualTo(Answer.APPLIED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refund", "request", "outside refund", "transfer"})
+    void other_money_since_the_page_was_opened_must_be_seen_first(String money) {
+        switch (money) {
+            case "refund" -> store.accepted(payment);
+            case "request" -> asked();
+            case "outside refund" -> desk.outside(payment, 100, false);
+            default -> desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null)));
+        }
+
+        assertThat(approvals.approve(key, digest, "bob")).isEqualTo(Answer.CHANGED);
+        assertThat(approvals.approve(key, approvals.waiting(key).digest(), "bob"))
+                .isEqualTo(Answer.APPLIED);
+    }
+
+    @Test
+    void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
+        long first = store.accepted(payment);
+        String seen = approvals.waiting(key).digest();
+        store.cancels.cancel(store.rows.key(first));
+        store.accepted(payment);
+
+        assertThat(approvals.approve(key, seen, "bob")).isEqualTo(Answer.CHANGED);
+    }
+
+    @Test
+    void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
+        RefundKey second = asked();
+        String seen = approvals.waiting(second).digest();
+        approvals.approve(second, seen, "bob");
+        store.accepted(payment);
+
+        assertThat(approvals.approve(second, seen, "bob")).isEqualTo(Answer.ALREADY_APPLIED);
+        assertThat(approvals.reject(key, digest, "twice", "bob")).isEqualTo(Answer.APPLIED);
+    }
+
+    @Test
+    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
+        try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
+            var approving = CompletableFuture.supplyAsync(() -> approvals.approve(key, digest, "bob"));
+            Blocked.untilWaiting(store, approving);
+            accepting.goOn();
+            assertThat(approving.join()).isEqualTo(Answer.CHANGED);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Proposal.Grounds;
+import dev.refundfence.store.review.ResolutionAnswer.Applied;
+import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Reviews.OpenReview;
+import java.util.List;
+import java.util.UUID;
+
+/** Shortcuts for operators' decisions, and for the money that they are about. Ann proposes, and Bob approves. */
+public record ReviewFixture(StoreFixture store) {
+
+    public String paymentOf(long job) {
+        return store.rows.job(job).getPaymentId();
+    }
+
+    /** A refund of 15.00 EUR in review, whose send was never answered, and which was looked up long after it. */
+    public long inReview(String payment) {
+        Fence sender = store.claimed(store.accepted(payment));
+        store.begin(sender, NextAction.SEND);
+        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+        return store.toReview(store.takenOver(sender)).jobId();
+    }
+
+    public long inReview() {
+        return inReview(store.payment());
+    }
+
+    /** A refund in review of which the provider has proven that it paid this amount. */
+    public long paidInReview(long minor) {
+        long job = inReview();
+        report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true);
+        return store.toReview(store.claimed(job)).jobId();
+    }
+
+    /** A refund that was declined long ago. */
+    public long failed() {
+        return longAgo(store.closedAsFailed().jobId());
+    }
+
+    public long succeeded() {
+        return longAgo(store.closedAsSucceeded().jobId());
+    }
+
+    private long longAgo(long job) {
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    /** Stores a webhook of a refund that was made at the provider. Returns its outflow's id. */
+    public long outside(String payment, long minor, boolean proof) {
+        report(null, payment, "outside-" + UUID.randomUUID(), minor, proof);
+        return standing(payment).outflows().getLast().id();
+    }
+
+    private void report(String key, String payment, String id, long minor, boolean proof) {
+        Money amount = new Money(minor, "EUR");
+        var refund = new ReportedRefund(id, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED);
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.About(key, id),
+                order -> refund.outcome(),
+                new CallResult.Reply("succeeded", amount, "{}"),
+                refund);
+        new EvidenceInbox(store.transactions)
+                .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+    }
+
+    public Standing standing(String payment) {
+        return store.resolutions.standing(new Subject.OfPayment(StoreFixture.SHOP, payment));
+    }
+
+    /** A proposal on the subject as it stands now. */
+    public Proposal proposal(Subject subject, Resolution resolution, Details details, String operator) {
+        String version = store.resolutions.standing(subject).version();
+        return new Proposal(
+                subject, version, resolution, details, new Grounds("the dashboard", "seen there"), operator);
+    }
+
+    public Proposal proposal(String payment, Resolution resolution, Details details) {
+        return proposal(new Subject.OfPayment(StoreFixture.SHOP, payment), resolution, details, "ann");
+    }
+
+    /** A booking names the id that the fixture's provider gives this refund. */
+    public Proposal proposal(long job, Resolution resolution) {
+        return store.proposal(
+                job, resolution, resolution == CONFIRM_SUCCEEDED ? Details.booking("pr-" + job, null) : Details.NONE);
+    }
+
+    public ResolutionAnswer propose(Proposal proposal) {
+        return store.resolutions.propose(proposal, Manner.SINGLY);
+    }
+
+    /** Submits a proposal that must wait for its approval, and returns its id. */
+    public long waiting(Proposal proposal) {
+        ResolutionAnswer answer = propose(proposal);
+        assertThat(answer).isInstanceOf(AwaitingApproval.class);
+        return ((AwaitingApproval) answer).id();
+    }
+
+    /** Has it decided, by two operators if need be. */
+    public void apply(Proposal proposal) {
+        assertThat(store.decide(proposal)).isInstanceOf(Applied.class);
+    }
+
+    /** The obstacle of an answer that must be a refusal. */
+    public static Obstacle obstacle(ResolutionAnswer answer) {
+        assertThat(answer).isInstanceOf(Refused.class);
+        return ((Refused) answer).obstacle();
+    }
+
+    public long refundable(String payment) {
+        return store.payments.find(StoreFixture.SHOP, payment).orElseThrow().refundableMinor();
+    }
+
+    public List<OpenReview> listed() {
+        return new Reviews(store.transactions).open(new Reviews.Page(null, null, null, Reviews.LONGEST_PAGE));
+    }
+
+    /** The reasons of all that is listed, after a check that the books add up. */
+    public List<String> reasons() {
+        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        return listed().stream().map(OpenReview::reason).toList();
+    }
+}

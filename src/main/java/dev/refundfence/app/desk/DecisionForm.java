@@ -1,0 +1,116 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.reviews.ResolutionBody;
+import dev.refundfence.app.reviews.ReviewService;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Standing;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * The fields of a decision about a refund or a payment. A browser also sends those of the other choices, which are ignored.
+ *
+ * @param version the {@link Standing#version} that the page was read with
+ * @param amount in major units
+ * @param named the id of the outflow or case that was chosen, from the field that has the resolution's name
+ */
+record DecisionForm(
+        String resolution,
+        String version,
+        String evidence,
+        String reason,
+        String amount,
+        String currency,
+        String providerRefundId,
+        String named) {
+
+    static final DecisionForm EMPTY = of(Map.of());
+
+    static DecisionForm of(Map<String, String> fields) {
+        UnaryOperator<String> field = name -> fields.getOrDefault(name, "").strip();
+        return new DecisionForm(
+                field.apply("resolution"),
+                field.apply("version"),
+                field.apply("evidence"),
+                field.apply("reason"),
+                field.apply("amount"),
+                field.apply("currency").toUpperCase(Locale.ROOT),
+                field.apply("providerRefundId"),
+                field.apply(field.apply("resolution")));
+    }
+
+    /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
+    ResolutionBody body(String paymentCurrency) {
+        Resolution chosen = Stream.of(Resolution.values())
+                .filter(known -> known.word().equals(resolution))
+                .findAny()
+                .orElseThrow(() -> StrictJson.invalid("choose what should happen"));
+        return switch (chosen) {
+            case CONFIRM_SUCCEEDED -> {
+                long minor = minor(currency.isEmpty() ? paymentCurrency : currency);
+                String other = currency.isEmpty() ? null : currency;
+                yield new ResolutionBody(
+                        resolution, version, evidence, reason, providerRefundId, minor, other, null, null);
+            }
+            case RECORD_TRANSFER ->
+                new ResolutionBody(
+                        resolution, version, evidence, reason, null, minor(paymentCurrency), null, null, null);
+            case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                new ResolutionBody(resolution, version, evidence, reason, null, null, null, id(), null);
+            case ACCEPT_DIFFERENCE ->
+                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, id());
+            case LOOK_UP_AGAIN, SEND_AGAIN, BOTH_OWED, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY ->
+                new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null);
+        };
+    }
+
+    /** The form to show after a refusal. It keeps the typed text, but on other facts the resolution must be chosen again. */
+    DecisionForm again(Standing now) {
+        return version.equals(now.version())
+                ? this
+                : new DecisionForm("", now.version(), evidence, reason, amount, currency, providerRefundId, "");
+    }
+
+    static void saved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
+        Notice.done(
+                redirect,
+                outcome.status().equals("applied")
+                        ? "Your decision is applied."
+                        : "Your decision is saved. Nothing happens until a second person approves it.");
+    }
+
+    static ModelAndView refused(ModelAndView page, ProblemException refused, Reader reader) {
+        page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
+        return page.addObject(Notice.ATTRIBUTE, Notice.refusal("Nothing was saved. " + Words.refusal(refused, reader)));
+    }
+
+    private long id() {
+        if (!named.matches("\\d{1,18}")) {
+            throw StrictJson.invalid("choose from the list which one you mean");
+        }
+        return Long.parseLong(named);
+    }
+
+    // No separators: "1,500" is 1500 to some readers and 1.5 to others.
+    private long minor(String paidIn) {
+        if (!Money.isCurrency(paidIn)) {
+            throw StrictJson.invalid("the currency must be a code such as EUR");
+        }
+        int decimals = Math.max(0, Currency.getInstance(paidIn).getDefaultFractionDigits());
+        if (!amount.matches("(?=.*[1-9])\\d{1,11}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
+            throw StrictJson.invalid("enter the amount paid like "
+                    + new Money(123_450, paidIn).toString().replaceFirst(" .*", "") + ", without commas");
+        }
+        return new BigDecimal(amount).movePointRight(decimals).longValueExact();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.RequestReader;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.Scope;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.review.Subject;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows a payment's outflows and cases, and takes decisions about them. {@link OperatorApiConfiguration} has checked the role. */
+@RestController
+@RequestMapping(path = "/operator/v1/payments/{scope}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
+class PaymentReviewController {
+
+    private final PaymentQueries payments;
+    private final ReviewService service;
+
+    PaymentReviewController(PaymentQueries payments, ReviewService service) {
+        this.payments = payments;
+        this.service = service;
+    }
+
+    /** {@code resolutions}: those about the payment itself, the oldest first. */
+    record PaymentAnswer(Balance payment, List<RefundDetails.Resolved> resolutions) {}
+
+    /** Amounts are in minor units. */
+    record Balance(
+            String scope,
+            String paymentId,
+            String provider,
+            String providerAccount,
+            String providerPaymentId,
+            String currency,
+            long capturedMinor,
+            long reservedMinor,
+            long refundedMinor,
+            long outsideMinor,
+            long excessMinor,
+            long refundableMinor) {
+
+        static Balance of(StoredPayment stored) {
+            Payment payment = stored.payment();
+            return new Balance(
+                    payment.scope().value(),
+                    payment.paymentId(),
+                    payment.at().provider(),
+                    payment.at().account(),
+                    payment.at().providerPaymentId(),
+                    payment.captured().currency(),
+                    payment.captured().minor(),
+                    stored.reservedMinor(),
+                    stored.refundedMinor(),
+                    stored.outsideMinor(),
+                    stored.excessMinor(),
+                    stored.refundableMinor());
+        }
+    }
+
+    @GetMapping
+    String show(@PathVariable String scope, @PathVariable String paymentId) {
+        // First, so that the version is never newer than what is shown with it.
+        StandingAnswer standing = StandingAnswer.of(service.standing(subject(scope, paymentId)));
+        PaymentQueries.Details details =
+                Objects.requireNonNull(payments.details(scope, paymentId), "payments are never deleted");
+        return OperatorJson.write(
+                OperatorJson.merge(new PaymentAnswer(Balance.of(details.stored()), details.resolutions()), standing));
+    }
+
+    @PostMapping("/resolutions")
+    ResponseEntity<String> resolve(
+            @PathVariable String scope,
+            @PathVariable String paymentId,
+            HttpServletRequest request,
+            Principal operator) {
+        ResolutionBody body = RequestReader.readBody(request, ResolutionBody.class);
+        ReviewService.Outcome outcome = service.resolve(subject(scope, paymentId), body, operator.getName());
+        return ResponseEntity.status(HttpStatus.CREATED).body(OperatorJson.write(outcome));
+    }
+
+    // The database ignores trailing blanks, so an unvalidated id could match another payment.
+    private static Subject subject(String scope, String paymentId) {
+        if (!Scope.isValid(scope) || !OperationKey.isValid(paymentId)) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
+        }
+        return new Subject.OfPayment(new Scope(scope), paymentId);
+    }
+}

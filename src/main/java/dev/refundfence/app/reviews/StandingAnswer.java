@@ -1,0 +1,106 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.http.Problem;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Standing;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Standing} as the operator API shows it. Amounts are in minor units. */
+record StandingAnswer(
+        String version,
+        List<Choice> choices,
+        List<Entry> outflows,
+        List<Entry> suspects,
+        List<String> laterRefunds,
+        boolean disputed,
+        List<Case> cases,
+        @Nullable Long proposal) {
+
+    static StandingAnswer of(Standing standing) {
+        return new StandingAnswer(
+                standing.version(),
+                standing.choices().stream().map(Choice::of).toList(),
+                standing.outflows().stream().map(Entry::of).toList(),
+                standing.suspects().stream().map(Entry::of).toList(),
+                standing.laterRefunds(),
+                standing.disputed(),
+                standing.cases().stream().map(Case::of).toList(),
+                standing.proposal());
+    }
+
+    /** {@code code} and {@code detail} are those of the refusal that it would get; null if it may be taken. */
+    record Choice(
+            String resolution,
+            boolean needsApproval,
+            @Nullable String code,
+            @Nullable String detail) {
+
+        static Choice of(Standing.Choice choice) {
+            ResolutionAnswer.Refused obstacle = choice.obstacle();
+            Problem problem =
+                    obstacle == null ? null : ReviewService.problem(obstacle).problem();
+            return new Choice(
+                    choice.resolution().word(),
+                    choice.needsApproval(),
+                    problem == null ? null : problem.code(),
+                    problem == null ? null : problem.detail());
+        }
+    }
+
+    /** The fields are those of {@link PaymentBooks.Entry}. {@code amountMinor} and {@code currency} are null while unknown. */
+    record Entry(
+            long id,
+            String kind,
+            String reference,
+            String state,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            long countedMinor,
+            @Nullable String operationKey,
+            String source,
+            boolean inDoubt,
+            @Nullable Instant since) {
+
+        static Entry of(PaymentBooks.Entry entry) {
+            Money amount = entry.amount();
+            return new Entry(
+                    entry.id(),
+                    entry.kind().word(),
+                    entry.reference(),
+                    entry.state().word(),
+                    amount == null ? null : amount.minor(),
+                    amount == null ? null : amount.currency(),
+                    entry.countedMinor(),
+                    entry.operationKey(),
+                    entry.source().word(),
+                    entry.inDoubt(),
+                    entry.since());
+        }
+    }
+
+    /** The fields are those of {@link Standing.StoredCase}. */
+    record Case(
+            long id,
+            String reason,
+            @Nullable String operationKey,
+            @Nullable Long outflow,
+            long amountMinor,
+            Instant since,
+            boolean accepted) {
+
+        static Case of(Standing.StoredCase stored) {
+            return new Case(
+                    stored.id(),
+                    stored.reason().word(),
+                    stored.operationKey(),
+                    stored.outflow(),
+                    stored.amountMinor(),
+                    stored.since(),
+                    stored.accepted());
+        }
+    }
+}

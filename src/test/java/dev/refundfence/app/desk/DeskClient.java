@@ -1,0 +1,107 @@
+package dev.refundfence.app.desk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.web.util.HtmlUtils;
+
+/** An operator's session at the desk. Like a browser, it sends the hidden fields of the page that was read. */
+final class DeskClient {
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .cookieHandler(new CookieManager())
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .build();
+    private final String address;
+
+    DeskClient(String address, String operator) {
+        this.address = address;
+        open("/desk/login").send("/desk/login", "name", operator, "password", DeskFixture.SECRET);
+    }
+
+    /** A page as it was when it was read. */
+    final class Page {
+
+        private final String html;
+
+        private Page(String html) {
+            this.html = html;
+        }
+
+        String text() {
+            return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
+        }
+
+        /** The first group of each match in the markup. */
+        List<String> all(String pattern) {
+            return Pattern.compile(pattern)
+                    .matcher(html)
+                    .results()
+                    .map(found -> HtmlUtils.htmlUnescape(found.group(1)))
+                    .toList();
+        }
+
+        List<String> offered() {
+            return all("type=\"radio\"[^>]* value=\"(\\w+)");
+        }
+
+        /** Sends the form of this action, even if the page has none. {@code typed}: names and values in turn. */
+        Page send(String action, String... typed) {
+            Map<String, String> fields = new HashMap<>();
+            fields.put("_csrf", all("name=\"_csrf\" value=\"([^\"]+)").getFirst());
+            for (String form : all("(?s)action=\"" + action + "\"(.*?)</form>")) {
+                Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)")
+                        .matcher(form)
+                        .results()
+                        .forEach(field -> fields.put(field.group(1), field.group(2)));
+            }
+            for (int i = 0; i < typed.length; i += 2) {
+                fields.put(typed[i], typed[i + 1]);
+            }
+            String body = fields.entrySet().stream()
+                    .map(field -> field.getKey() + "=" + Reader.encode(field.getValue()))
+                    .collect(Collectors.joining("&"));
+            return call(HttpRequest.newBuilder(URI.create(address + action))
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString(body)));
+        }
+
+        /** As {@link #send}, with evidence and a reason. */
+        Page decide(String action, String resolution, String... more) {
+            Stream<String> fields = Stream.of("resolution", resolution, "evidence", "ticket 7", "reason", "checked");
+            return send(action, Stream.concat(fields, Stream.of(more)).toArray(String[]::new));
+        }
+    }
+
+    Page open(String path) {
+        return call(HttpRequest.newBuilder(URI.create(address + path)));
+    }
+
+    private Page call(HttpRequest.Builder request) {
+        try {
+            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+            assertThat(response.statusCode()).as("%s", response.uri()).isLessThan(500);
+            // A template that fails late has sent its status already.
+            assertThat(response.body().strip()).as("%s", response.uri()).endsWith("</html>");
+            return new Page(response.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.app.Bulkhead;
+import dev.refundfence.app.Problems;
+import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.operations.DeskSessions;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** The desk and the operator API on one real database and real HTTP, without Temporal or a browser. It lives as long as the JVM. */
+final class DeskFixture {
+
+    static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
+
+    private static DeskFixture shared;
+
+    final StoreFixture store = StoreFixture.shared();
+    final String address;
+
+    private final Map<String, DeskClient> clients = new HashMap<>();
+
+    // Not a @Configuration, or the real application's component scan would pick it up.
+    @EnableAutoConfiguration(
+            excludeName = {
+                "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
+            })
+    @EnableConfigurationProperties(RefundsProperties.class)
+    @ComponentScan({"dev.refundfence.app.desk", "dev.refundfence.app.reviews"})
+    @Import(Problems.class)
+    static class TestApplication {}
+
+    private DeskFixture() {
+        // Lazy, so that only the pages under test need their beans.
+        List<String> settings = new ArrayList<>(List.of(
+                "--spring.main.lazy-initialization=true",
+                "--server.port=0",
+                "--management.server.port=-1",
+                "--management.endpoint.health.validate-group-membership=false",
+                "--refunds.providers.ledger.account=default"));
+        List<String> names = List.of("ann", "bob", "vera");
+        for (String name : names) {
+            String operator = "--refunds.operators[" + names.indexOf(name) + "].";
+            settings.add(operator + "name=" + name);
+            settings.add(operator + "password={noop}" + SECRET);
+            settings.add(operator + "roles=" + (name.equals("vera") ? "viewer" : "reviewer,approver"));
+        }
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(TestApplication.class)
+                .initializers(empty -> register((GenericApplicationContext) empty))
+                .run(settings.toArray(String[]::new));
+        address = "http://127.0.0.1:"
+                + ((WebServerApplicationContext) context).getWebServer().getPort();
+    }
+
+    private void register(GenericApplicationContext beans) {
+        Transactions transactions = store.transactions;
+        RefundQueries refunds = new RefundQueries(transactions);
+        beans.registerBean(Transactions.class, () -> transactions);
+        beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+        beans.registerBean(RefundQueries.class, () -> refunds);
+        beans.registerBean(Resolutions.class, () -> store.resolutions);
+        beans.registerBean(RefundIntake.class, () -> store.acceptances);
+        beans.registerBean(Payments.class, () -> store.payments);
+        beans.registerBean(
+                Approvals.class, () -> new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF));
+        beans.registerBean(WorkflowWaker.class, () -> new WorkflowWaker(refund -> {}, refund -> {}, refunds));
+        List.of(
+                        Reviews.class,
+                        PaymentQueries.class,
+                        DeskSessions.class,
+                        UndeliveredEvents.class,
+                        ProviderControls.class,
+                        ServerIdentity.class)
+                .forEach(type -> beans.registerBean(type));
+    }
+
+    static synchronized DeskFixture shared() {
+        if (shared == null) {
+            shared = new DeskFixture();
+        }
+        return shared;
+    }
+
+    /** {@code ann} and {@code bob} have both roles; {@code vera} is a viewer. */
+    DeskClient as(String operator) {
+        return clients.computeIfAbsent(operator, name -> new DeskClient(address, name));
+    }
+
+    /** A failed refund whose send can no longer be carried out. */
+    long failed() {
+        long refund = store.closedAsFailed().jobId();
+        store.rows.sendsWereBegun(refund, "2 HOUR");
+        return refund;
+    }
+
+    RefundKey key(long refund) {
+        return store.rows.key(refund);
+    }
+
+    String payment(long refund) {
+        return store.rows.job(refund).getPaymentId();
+    }
+
+    /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
+    String page(String name, long refund) {
+        return "/desk/" + name + "?scope=shop&key=" + key(refund).operationKey().value();
+    }
+
+    String paymentPage(long refund) {
+        return "/desk/payment?scope=shop&id=" + payment(refund);
+    }
+
+    /** The provider reports a dispute about €15.00 of the refund's payment. */
+    void dispute(long refund, Dispute.Status status) {
+        new EvidenceInbox(store.transactions)
+                .store(
+                        new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                        new Dispute(
+                                "dp-" + refund,
+                                List.of("debit-" + payment(refund)),
+                                status,
+                                new Money(1_500, "EUR"),
+                                null));
+    }
+
+    /** The provider proves that it has paid the refund. */
+    void paid(long refund, String providerRefundId) {
+        store.evidenceArrived(refund, new ProviderOutcome.Succeeded(providerRefundId), true);
+    }
+}

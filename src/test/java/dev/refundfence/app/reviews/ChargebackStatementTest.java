@@ -1,0 +1,177 @@
+package dev.refundfence.app.reviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.settlement.SeededBooks;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** What a statement says about chargebacks, and what they do to the books. Nothing is looked up here. */
+@Tag("service")
+class ChargebackStatementTest {
+
+    private static final String ACCOUNT = "acct_2/test";
+    private static final String HEADER =
+            "balance_transaction_id,reporting_category,source_id,gross,currency,charge_id,payment_intent_id\n";
+    private static final Money WHOLE = new Money(4_700, "SEK");
+
+    private final ReviewApiFixture fixture = ReviewApiFixture.shared();
+    private final String name = UUID.randomUUID().toString().replace("-", "");
+
+    @Test
+    void chargeback_counts_and_is_open_until_the_provider_confirms_it() throws SQLException {
+        register(false);
+
+        long file = bring(chargeback(1));
+
+        assertThat(differences(file)).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+        assertThat(statement(file).path("totals").toString()).doesNotContain("SEK");
+        report(Dispute.Status.LOST, WHOLE);
+        assertThat(differences(file)).isEmpty();
+    }
+
+    @Test
+    void chargeback_is_open_beside_our_refund_of_the_whole_payment() throws SQLException {
+        register(true);
+
+        long file = bring(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
+
+        assertThat(differences(file)).containsExactly("chargeback open");
+        assertThat(statement(file).path("totals").valueStream())
+                .filteredOn(total -> total.path("currency").asString().equals("SEK"))
+                .map(total -> total.at("/refunded_in_file/minor").asLong())
+                .containsExactly(4_700L);
+    }
+
+    @Test
+    void reversal_in_a_file_closes_nothing_and_a_second_chargeback_counts_after_a_win() throws SQLException {
+        register(false);
+
+        long file = bring(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
+
+        assertThat(differences(file)).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+        report(Dispute.Status.WON, WHOLE);
+        assertThat(differences(file)).isEmpty();
+        assertThat(differences(bring(chargeback(1)))).isEmpty();
+        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+    }
+
+    @Test
+    void confirmed_dispute_of_another_amount_is_open_until_it_is_explained() throws SQLException {
+        register(false);
+        report(Dispute.Status.LOST, new Money(700, "SEK"));
+        long file = bring(chargeback(1));
+        assertThat(differences(file)).containsExactly("other_amount open");
+
+        String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"asked\"}"
+                .formatted(name, ours(file).getFirst().path("digest").asString());
+        fixture.as("ann").post("/operator/v1/settlements/" + file + "/explanations", body);
+
+        assertThat(differences(file)).containsExactly("other_amount");
+    }
+
+    @Test
+    void chargeback_that_two_operators_have_dismissed_is_not_open_and_no_later_file_revives_it() throws SQLException {
+        register(false);
+        long file = bring(chargeback(1));
+
+        fixture.sql
+                .sql("UPDATE outflows SET state = 'reversed', overruled = TRUE, hint = NULL, hinted_at = NULL,"
+                        + " next_look_up_at = NULL WHERE reference = ?")
+                .param("du_" + name)
+                .update();
+        bring(chargeback(1) + "\n");
+
+        assertThat(differences(file)).isEmpty();
+        assertThat(outflow()).isEqualTo("reversed 4700");
+    }
+
+    @Test
+    void chargeback_of_another_payment_is_no_difference_unless_the_file_does_not_name_the_payment() {
+        assertThat(differences(bring(chargeback(1)))).isEmpty();
+
+        String unnamed =
+                HEADER.replace("payment_intent_id", "other") + chargeback(2).replace("du_", "dp_");
+        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+    }
+
+    @Test
+    void return_that_only_a_file_reports_stays_open() throws SQLException {
+        register(false);
+
+        assertThat(differences(bring(row("txn_back", "refund_failure", "re_", "47.00"))))
+                .containsExactly("not_in_books open");
+        assertThat(differences(bring(row("txn_out", "refund", "re_", "-47.00"))))
+                .containsExactly("not_booked_yet open");
+    }
+
+    private void register(boolean refunded) throws SQLException {
+        try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
+            books.payment(name, "pi_" + name, WHOLE);
+            if (refunded) {
+                books.refund(name, "re_" + name, "succeeded", WHOLE, Instant.now());
+            }
+        }
+    }
+
+    private void report(Dispute.Status status, Money amount) {
+        new EvidenceInbox(fixture.bean(Transactions.class))
+                .store(
+                        new EvidenceInbox.EvidenceSource("cards", ACCOUNT, true),
+                        new Dispute("du_" + name, List.of("pi_" + name), status, amount, null));
+    }
+
+    private String chargeback(int entry) {
+        return row("txn_" + entry, "dispute", "du_", "-47.00");
+    }
+
+    private String row(String entry, String category, String prefix, String gross) {
+        return String.join(",", entry, category, prefix + name, gross, "sek", "ch_" + name, "pi_" + name) + "\n";
+    }
+
+    private long bring(String rows) {
+        return fixture.as("ann").bring("cards", HEADER + rows);
+    }
+
+    private String outflow() {
+        return fixture.sql
+                .sql("SELECT CONCAT_WS(' ', state, amount_minor, IF(next_look_up_at IS NULL, NULL, 'due'))"
+                        + " FROM outflows WHERE kind = 'dispute' AND payment_id = ?")
+                .param(name)
+                .query(String.class)
+                .single();
+    }
+
+    private JsonNode statement(long file) {
+        return fixture.as("vera")
+                .get("/operator/v1/settlements/" + file + "/statement")
+                .body();
+    }
+
+    private List<JsonNode> ours(long file) {
+        return statement(file)
+                .required("differences")
+                .valueStream()
+                .filter(found -> found.path("provider_refund_id").asString().endsWith(name))
+                .toList();
+    }
+
+    private List<String> differences(long file) {
+        return ours(file).stream()
+                .map(found ->
+                        found.path("name").asString() + (found.path("open").asBoolean() ? " open" : ""))
+                .toList();
+    }
+}

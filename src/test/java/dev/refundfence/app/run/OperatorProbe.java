@@ -1,0 +1,78 @@
+package dev.refundfence.app.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import org.springframework.http.HttpHeaders;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** The stack's two operators at the operator API, and what their tests must wait for. The first proposes, the second approves. */
+record OperatorProbe(Stack stack) {
+
+    private static final String HINTS =
+            "SELECT COUNT(*) FROM outflows o WHERE o.hint IS NOT NULL AND o.next_look_up_at IS NOT NULL AND NOT o.overdue";
+
+    Response get(String path) {
+        return OrdersCaller.send(request(stack.operators().first(), path));
+    }
+
+    Response post(Operator operator, String path, String body) {
+        return OrdersCaller.send(request(operator, path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    /** Proposes on the refund's present version. {@code moreFields}: each with a comma before it. */
+    Response propose(String scope, String key, String resolution, String moreFields) {
+        String version = get("/refunds/" + scope + "/" + key).text("version");
+        return post(
+                stack.operators().first(),
+                "/reviews/" + scope + "/" + key + "/resolutions",
+                "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
+                        .formatted(resolution, version, moreFields));
+    }
+
+    /** Fails unless the proposal waits and its approval applies it. */
+    void approve(Response proposal, String effect) {
+        assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
+        Response approval = post(
+                stack.operators().second(),
+                "/resolutions/" + proposal.body().path("id").asLong() + "/approve",
+                "{\"effect\":\"" + effect + "\"}");
+        assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
+    }
+
+    /** How many outflows have a hint that is being looked up. */
+    long hints() {
+        return owner().sql(HINTS).query(Long.class).single();
+    }
+
+    /** Waits until no hint about the payment is being looked up, and each of its refunds is closed, held or in review. */
+    void awaitRest(Shop shop, String scope, String payment) {
+        // One statement, because the end of a look-up can reopen a review.
+        String busy = "SELECT (" + HINTS + " AND o.scope = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
+                + " WHERE scope = ? AND payment_id = ? AND state IN ('ready', 'running') AND hold IS NULL)";
+        shop.awaitZero(
+                "hints and refunds of " + payment + " that are in progress",
+                () -> owner().sql(busy)
+                        .params(scope, payment, scope, payment)
+                        .query(Long.class)
+                        .single());
+    }
+
+    JdbcClient owner() {
+        return JdbcClient.create(Invariants.asOwner(stack.applicationSchema()));
+    }
+
+    private HttpRequest.Builder request(Operator operator, String path) {
+        String login = HttpHeaders.encodeBasicAuth(operator.name(), operator.secret(), StandardCharsets.UTF_8);
+        return HttpRequest.newBuilder(URI.create(stack.applicationUrl() + "/operator/v1" + path))
+                .header("Authorization", "Basic " + login);
+    }
+}

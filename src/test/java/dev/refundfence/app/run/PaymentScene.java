@@ -1,0 +1,147 @@
+package dev.refundfence.app.run;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.stripe.StandInStripe;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.refund.Money;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/** One payment at the shared stack's Stripe. Its name is also the key of its first refund. */
+record PaymentScene(Shop shop, String scope, String name, Money captured) {
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
+
+    String atStripe() {
+        return "pi_" + name;
+    }
+
+    OrdersCaller caller() {
+        return new OrdersCaller(STACK.applicationUrl(), scope, SharedStack.SECRET + scope);
+    }
+
+    Response register(String account) {
+        return caller().put("/v1/payments/" + name, """
+                {"provider":"stripe","provider_account":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
+                """.formatted(
+                        account, atStripe(), captured.minor(), captured.currency()));
+    }
+
+    Response ask(String key, long minor) {
+        return caller().post("/v1/refunds", key, OrdersCaller.refundBody(name, minor, captured.currency()));
+    }
+
+    /** Asks for the first refund, and waits until it is in that state. */
+    void refund(long minor, String state) {
+        assertThat(ask(name, minor).status()).isEqualTo(201);
+        shop.awaitState(name, state);
+    }
+
+    /** The first operator asks for the first refund. */
+    void operatorAsks(long minor) {
+        Response asked = OPERATORS.post(
+                STACK.operators().first(), "/refunds", """
+                {"dry_run":false,"refunds":[{"scope":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
+                "currency":"%s","reason":"goodwill"}]}""".formatted(scope, name, minor, captured.currency()));
+        assertThat(asked.body().at("/items/0/status").asString())
+                .as("%s", asked.body())
+                .isEqualTo("accepted");
+    }
+
+    /** Rejects the first refund, which must wait for an approval. */
+    void reject() {
+        String path = "/approvals/" + scope + "/" + name;
+        String body = "{\"digest\":\"" + OPERATORS.get(path).text("digest") + "\",\"reason\":\"a mistake\"}";
+        assertThat(OPERATORS
+                        .post(STACK.operators().first(), path + "/reject", body)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    Response propose(String resolution, String moreFields) {
+        return OPERATORS.propose(scope, name, resolution, moreFields);
+    }
+
+    void awaitRest() {
+        OPERATORS.awaitRest(shop, scope, name);
+    }
+
+    /** Moves the first refund's calls into the past; {@code ago} is an SQL interval. */
+    void backdateCalls(String ago) {
+        OPERATORS
+                .owner()
+                .sql(("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL %1$s,"
+                                + " called_at = called_at - INTERVAL %1$s WHERE job_id = ?")
+                        .formatted(ago))
+                .param(column("id"))
+                .update();
+        shop.backdateFirstSend(name, ago);
+    }
+
+    /** Sends Stripe's event about the payment's last refund. */
+    void tell(String type) {
+        send(STRIPE.event("evt_" + UUID.randomUUID(), type, atStripe()));
+    }
+
+    /** The customer's bank returns the refunds, and Stripe says so. */
+    void comesBack() {
+        STRIPE.setStatus(atStripe(), "failed");
+        tell("refund.failed");
+        shop.awaitState(name, "returned");
+        awaitRest();
+    }
+
+    /** Gives the whole payment a dispute in this status, and sends its event. */
+    void dispute(String change, String status) {
+        STRIPE.dispute(atStripe(), status);
+        send("""
+                {"id":"evt_%1$s_%2$s","created":1796040000,"type":"charge.dispute.%1$s","data":{"object":{"id":"dp_%2$s",
+                "object":"dispute","amount":%3$d,"currency":"eur","payment_intent":"%2$s","status":"%4$s"}}}
+                """.formatted(change, atStripe(), captured.minor(), status));
+    }
+
+    /** Brings a file whose only line says that the first refund was paid under an id that Stripe does not have. */
+    void bringFalseLine(Path folder, long minor) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve(name + ".csv"),
+                "provider_key,provider_refund_id,amount_minor,currency,status\n%s,re_false_%s,%d,%s,succeeded\n"
+                        .formatted(column("provider_key"), name, minor, captured.currency()));
+        assertThat(refunds("reconcile", "stripe", file))
+                .contains("re_false_" + name)
+                .endsWith("exit 1");
+        awaitRest();
+    }
+
+    /** Stripe's own count, and the payment as its caller sees it, in minor units. */
+    String money() {
+        Response payment = caller().get("/v1/payments/" + name);
+        return "Stripe moved %s, refunded %s, outside %s, refundable %s"
+                .formatted(
+                        STRIPE.moved(atStripe()),
+                        payment.text("refunded_minor"),
+                        payment.text("outside_minor"),
+                        payment.text("refundable_minor"));
+    }
+
+    private String column(String column) {
+        return OPERATORS
+                .owner()
+                .sql("SELECT " + column + " FROM refund_jobs WHERE scope = ? AND operation_key = ?")
+                .params(scope, name)
+                .query(String.class)
+                .single();
+    }
+
+    private static void send(String event) {
+        assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
+    }
+}

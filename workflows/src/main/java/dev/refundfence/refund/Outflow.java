@@ -1,0 +1,124 @@
+package dev.refundfence.refund;
+
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One movement of money from a payment to its customer, whoever caused it (docs/outflows.md). Times are the database's.
+ *
+ * @param reference the provider's id of the refund or dispute, or our own name for a transfer
+ * @param pays the row id of the refund that it pays; null if none
+ * @param assigned whether it was made outside, and an operator has said that it pays that refund
+ * @param amount as reported; null if unknown
+ * @param countedAt since when it counts; null if it never did
+ * @param confirmedAt when it was last confirmed; null if never
+ */
+public record Outflow(
+        long id,
+        Kind kind,
+        String reference,
+        @Nullable Long pays,
+        boolean assigned,
+        @Nullable Money amount,
+        OutflowStatus status,
+        Source source,
+        @Nullable Instant countedAt,
+        @Nullable Instant confirmedAt) {
+
+    /** How the money left. */
+    public enum Kind {
+        /** A refund at the provider, ours or not. */
+        REFUND,
+        /** A chargeback. */
+        DISPUTE,
+        /** A payout in another way, such as a bank transfer. */
+        TRANSFER,
+        /** Money that the provider says has left, without naming the refund or dispute. See {@link PaymentHint}. */
+        UNEXPLAINED;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static Kind of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** What is known about the money. */
+    public enum State {
+        /** Only a hint or a proposal shows it. It counts. */
+        REPORTED,
+        /** The provider or two operators have confirmed that it is gone or on its way. It counts. */
+        CONFIRMED,
+        /** It failed, came back, was refuted or was dismissed. */
+        REVERSED;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static State of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** Who told us of it. */
+    public enum Source {
+        SEND,
+        LOOKUP,
+        EVENT,
+        SETTLEMENT,
+        CALLER,
+        OPERATOR;
+
+        /** Whether a person wrote it, so that the provider's denials refute it. */
+        public boolean isRefutable() {
+            return this == SETTLEMENT || this == OPERATOR;
+        }
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static Source of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    public State state() {
+        return status.state();
+    }
+
+    /** Whether it lowers the payment's balance. */
+    public boolean counts() {
+        return state() != State.REVERSED;
+    }
+
+    public boolean isConfirmed() {
+        return state() == State.CONFIRMED;
+    }
+
+    /** What a decision about it rests on. */
+    public String facts() {
+        return money() + " " + status.isInDoubt();
+    }
+
+    /** What is known about the money, leaving hints aside. */
+    public String money() {
+        return id + " " + state() + " " + amount + " " + pays + " " + status.proven();
+    }
+
+    /** For people, such as {@code refund re_1 of 25.00 EUR}. */
+    public String describe() {
+        String of = amount == null ? "" : " of " + amount;
+        return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+    }
+}

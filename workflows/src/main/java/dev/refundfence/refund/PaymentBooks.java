@@ -1,0 +1,380 @@
+package dev.refundfence.refund;
+
+import dev.refundfence.refund.Outflow.Kind;
+import dev.refundfence.refund.Outflow.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One payment's refunds and outflows, and all that follows from them: its sums, its cases, and the money that may have paid a
+ * refund's debt already (docs/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
+ */
+public final class PaymentBooks {
+
+    /**
+     * A refund, which says what became of an order.
+     *
+     * @param sent whether a send was begun
+     * @param refused whether it was refused at acceptance, so that it was never owed
+     * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
+     * @param booking what its caller heard was paid; null unless it has succeeded
+     */
+    public record Refund(
+            long id,
+            String operationKey,
+            long amountMinor,
+            Instant acceptedAt,
+            RefundState state,
+            boolean sent,
+            boolean refused,
+            boolean endedUnpaid,
+            boolean paidAnotherWay,
+            @Nullable Booking booking) {
+
+        /** Whether its caller last heard that the customer has the money. */
+        public boolean isToldPaid() {
+            return state == RefundState.SUCCEEDED || paidAnotherWay;
+        }
+    }
+
+    /** The provider's refund that a refund was booked as. */
+    public record Booking(String providerRefundId, Money moved) {}
+
+    /**
+     * What two operators have said about a refund and one of its suspects, which is an outflow or a later refund.
+     *
+     * @param paid true for "it has paid this refund already", false for "both are owed"
+     */
+    public record Answer(
+            long refundId,
+            @Nullable Long outflowId,
+            @Nullable Long laterRefundId,
+            boolean paid,
+            Instant at) {}
+
+    /**
+     * The payment's balance.
+     *
+     * @param reserved the orders of its open refunds
+     * @param refunded the outflows that its succeeded refunds were booked as
+     * @param outside all else that counts
+     * @param reported the part of {@code outside} that only reported outflows cause
+     * @param irregular how many outflows count and are not plain
+     */
+    public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
+
+    /** Something that a person must decide. {@code facts} changes whenever what it rests on does. */
+    public record Case(
+            CaseReason reason,
+            @Nullable Long refundId,
+            @Nullable Long outflowId,
+            long amountMinor,
+            String facts) {}
+
+    /**
+     * An outflow as people see it.
+     *
+     * @param amount as reported; null if unknown
+     * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
+     * @param operationKey the refund that it pays; null if none
+     * @param inDoubt whether a hint about it waits for its proof
+     * @param since since when it counts; null if it never did
+     */
+    public record Entry(
+            long id,
+            Kind kind,
+            String reference,
+            State state,
+            @Nullable Money amount,
+            long countedMinor,
+            @Nullable String operationKey,
+            Outflow.Source source,
+            boolean inDoubt,
+            @Nullable Instant since) {}
+
+    private final Money captured;
+    private final Map<Long, Refund> refunds = new LinkedHashMap<>();
+    private final List<Outflow> outflows;
+    private final List<Answer> answers;
+    private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
+
+    /** Each list has the oldest first. */
+    public PaymentBooks(Money captured, List<Refund> refunds, List<Outflow> outflows, List<Answer> answers) {
+        this.captured = captured;
+        this.outflows = List.copyOf(outflows);
+        this.answers = List.copyOf(answers);
+        refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
+        for (Outflow outflow : outflows) {
+            if (outflow.counts() && outflow.pays() != null) {
+                countingByRefund
+                        .computeIfAbsent(outflow.pays(), id -> new ArrayList<>())
+                        .add(outflow);
+            }
+        }
+    }
+
+    public List<Outflow> outflows() {
+        return outflows;
+    }
+
+    /** The payment's refund with this row id, which must exist. */
+    public Refund refund(long id) {
+        return Objects.requireNonNull(refunds.get(id), "the refund is not of this payment");
+    }
+
+    /** The outflows that pay this refund and count. */
+    public List<Outflow> paying(Refund refund) {
+        return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
+    }
+
+    /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
+    public long counted(Outflow outflow) {
+        Money amount = outflow.amount();
+        if (amount != null && amount.currency().equals(captured.currency())) {
+            return amount.minor();
+        }
+        Refund refund = refunds.get(outflow.pays());
+        return refund == null ? captured.minor() : refund.amountMinor();
+    }
+
+    /** Whether it is the only outflow of a refund that we sent, and whose caller never heard that it failed. */
+    private boolean isPlain(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && outflow.kind() == Kind.REFUND
+                && !outflow.assigned()
+                && (refund.sent() || refund.state() == RefundState.SUCCEEDED)
+                && !refund.endedUnpaid()
+                && paying(refund).size() == 1;
+    }
+
+    /** Whether one of our refunds accounts for it, so that callers need not hear of it by itself. */
+    public boolean isAccountedFor(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && outflow.kind() == Kind.REFUND
+                && (!outflow.counts() || !refund.state().isClosed() || isBooked(outflow));
+    }
+
+    private boolean isBooked(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && refund.booking() != null
+                && outflow.kind() == Kind.REFUND
+                && refund.booking().providerRefundId().equals(outflow.reference());
+    }
+
+    public Entry entry(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return new Entry(
+                outflow.id(),
+                outflow.kind(),
+                outflow.reference(),
+                outflow.state(),
+                outflow.amount(),
+                outflow.counts() ? counted(outflow) : 0,
+                refund == null ? null : refund.operationKey(),
+                outflow.source(),
+                outflow.status().isInDoubt(),
+                outflow.countedAt());
+    }
+
+    /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */
+    public Sums sums() {
+        long reserved = open().mapToLong(Refund::amountMinor).sum();
+        long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
+        long taken = taken(Outflow::counts);
+        return new Sums(reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int)
+                irregular().count());
+    }
+
+    private long taken(Predicate<Outflow> which) {
+        return sum(which) + open().mapToLong(refund -> uncovered(refund, which)).sum();
+    }
+
+    private long uncovered(Refund refund, Predicate<Outflow> which) {
+        return Math.max(
+                0,
+                refund.amountMinor()
+                        - paying(refund).stream()
+                                .filter(which)
+                                .mapToLong(this::counted)
+                                .reduce(0, PaymentBooks::plus));
+    }
+
+    /** What the provider is known to have refunded. Hints and open sends are left out: one that moved nothing would hide another. */
+    public long refundedAtProvider() {
+        return sum(outflow -> outflow.kind() == Kind.REFUND && outflow.isConfirmed());
+    }
+
+    /** The part of a provider's refunded total that no outflow and no open send explains. */
+    public long unexplained(long totalMinor) {
+        long sends = open().filter(Refund::sent)
+                .mapToLong(refund -> uncovered(refund, Outflow::counts))
+                .sum();
+        return Math.max(0, totalMinor - sends - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
+    }
+
+    /** Whether a dispute was lost after the refund was accepted. */
+    public boolean hasLostDisputeSince(Refund refund) {
+        return outflows.stream()
+                .anyMatch(outflow -> outflow.kind() == Kind.DISPUTE
+                        && outflow.isConfirmed()
+                        && outflow.status().proven() != ReportedRefund.Status.PENDING
+                        && !isBefore(outflow.confirmedAt(), refund.acceptedAt()));
+    }
+
+    /** The reported outflows that must be confirmed or refuted before more money leaves. */
+    public List<Outflow> awaited() {
+        return irregular()
+                .filter(outflow -> !outflow.isConfirmed() && counted(outflow) > 0)
+                .toList();
+    }
+
+    /** The confirmed outflows that may have paid this refund's debt, so that a person must look before it is sent. */
+    public List<Outflow> suspectsOfSend(Refund refund) {
+        // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
+        boolean mayBeRepeated = refunds.values().stream().anyMatch(Refund::endedUnpaid);
+        return suspectsOfTransfer(refund).stream()
+                .filter(outflow -> mayBeRepeated
+                        || counted(outflow) == refund.amountMinor()
+                        || !isBefore(outflow.countedAt(), refund.acceptedAt()))
+                .toList();
+    }
+
+    /** The confirmed outflows that may have paid the debt of a refund that the provider has not paid. */
+    public List<Outflow> suspectsOfTransfer(Refund refund) {
+        List<Answer> owed = answers(refund, false);
+        return irregular()
+                .filter(Outflow::isConfirmed)
+                .filter(outflow -> owed.stream()
+                        .noneMatch(answer -> Objects.equals(answer.outflowId(), outflow.id())
+                                && !isBefore(answer.at(), Objects.requireNonNull(outflow.countedAt()))))
+                .toList();
+    }
+
+    /** The refunds that were accepted after this one and are paid or may be. The caller may have asked for the same debt again. */
+    public List<Refund> laterRefunds(Refund refund) {
+        List<Answer> owed = answers(refund, false);
+        return refunds.values().stream()
+                .filter(other -> other.id() > refund.id() && (!other.state().isClosed() || other.isToldPaid()))
+                .filter(other -> owed.stream().noneMatch(answer -> Objects.equals(answer.laterRefundId(), other.id())))
+                .toList();
+    }
+
+    /** The outflows of which operators may say that they have paid this refund's debt. */
+    public List<Outflow> mayHavePaid(Refund refund) {
+        return Stream.concat(
+                        suspectsOfTransfer(refund).stream(),
+                        laterRefunds(refund).stream().flatMap(later -> paying(later).stream()))
+                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether two operators have said that this outflow has paid the debt of another refund. */
+    public boolean hasPaidAnother(long outflowId, Refund refund) {
+        return answers.stream()
+                .anyMatch(answer -> answer.paid()
+                        && answer.refundId() != refund.id()
+                        && Objects.equals(answer.outflowId(), outflowId));
+    }
+
+    /** All that a person must decide, except refunds in review. */
+    public List<Case> cases() {
+        List<Case> cases = new ArrayList<>();
+        for (Refund refund : refunds.values()) {
+            CaseReason reason = difference(refund);
+            if (reason != null) {
+                String facts = refund.state() + " " + refund.booking() + " " + facts(confirmedFor(refund));
+                cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
+            }
+        }
+        for (Outflow outflow : outflows) {
+            boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == State.REPORTED;
+            if (proposed || outflow.status().isOverdue()) {
+                CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
+                cases.add(new Case(reason, outflow.pays(), outflow.id(), counted(outflow), ""));
+            }
+        }
+        long excess = sum(Outflow::isConfirmed) - captured.minor();
+        if (excess > 0) {
+            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, Long.toString(excess)));
+        }
+        return cases;
+    }
+
+    /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
+    public @Nullable CaseReason difference(Refund refund) {
+        if (!refund.state().isClosed()) {
+            return null;
+        }
+        List<Outflow> paid = confirmedFor(refund);
+        if (paid.size() != 1) {
+            return !paid.isEmpty() ? CaseReason.PAID_TWICE : refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        }
+        Outflow only = paid.getFirst();
+        Booking booking = refund.booking();
+        if (booking != null) {
+            boolean asTold =
+                    isBooked(only) && (only.amount() == null || booking.moved().equals(only.amount()));
+            return asTold ? null : CaseReason.BOOKING_DIFFERS;
+        }
+        boolean byProvider = only.kind() == Kind.REFUND && Objects.equals(only.pays(), refund.id());
+        return refund.paidAnotherWay() && !byProvider ? null : CaseReason.SUCCEEDED_AFTER_FAILED;
+    }
+
+    /** Its own confirmed outflows, and the one that has paid its debt according to two operators. */
+    private List<Outflow> confirmedFor(Refund refund) {
+        Stream<Outflow> others = !refund.paidAnotherWay()
+                ? Stream.empty()
+                : answers(refund, true).stream()
+                        .flatMap(answer ->
+                                outflows.stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
+        return Stream.concat(paying(refund).stream(), others)
+                .filter(Outflow::isConfirmed)
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> facts(List<Outflow> outflows) {
+        return outflows.stream()
+                .map(outflow -> outflow.id() + " " + outflow.amount())
+                .toList();
+    }
+
+    private List<Answer> answers(Refund refund, boolean paid) {
+        return answers.stream()
+                .filter(answer -> answer.refundId() == refund.id() && answer.paid() == paid)
+                .toList();
+    }
+
+    private Stream<Outflow> irregular() {
+        return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
+    }
+
+    private Stream<Refund> open() {
+        return refunds.values().stream().filter(refund -> !refund.state().isClosed());
+    }
+
+    private long sum(Predicate<Outflow> which) {
+        return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, PaymentBooks::plus);
+    }
+
+    // Thousands of false lines in a file must not overflow a sum.
+    private static long plus(long sum, long minor) {
+        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
+    }
+
+    private static boolean isBefore(@Nullable Instant time, Instant than) {
+        return time != null && time.isBefore(than);
+    }
+}
