@@ -62,6 +62,9 @@ public final class OutflowCalls {
     /** Makes the provider's due look-ups until none is left, its rate limit has no room, or it gives no answer. */
     public void lookUpDue(String provider) {
         ProviderGateway gateway = providers.get(provider);
+        if (gateway.contract().terms().readsPayment()) {
+            lookUps.recheckDisputes(provider, gateway.account(), gateway.contract().timeLimits().polling().getLast());
+        }
         List<Long> due;
         do {
             due = lookUps.due(provider, gateway.account(), PAGE);
@@ -83,7 +86,8 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND) {
-            return (payment != null && contract.terms().readsPayment()) ? read(gateway, claim, payment)
+            return (payment != null && contract.terms().readsPayment())
+                    ? read(gateway, claim, payment)
                     : unshown(claim, NO_WAY, contract);
         }
         ProviderResult result = find(gateway, claim);

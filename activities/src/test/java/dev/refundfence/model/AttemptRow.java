@@ -10,7 +10,7 @@ final class AttemptRow {
 
     /** Whether max_in_flight has passed since this send began. Kept only where an operator acts. */
     boolean outOfFlight;
-    /** Whether a look-up was claimed after that. */
+    /** Whether a look-up began after that. */
     boolean lookedUpSince;
 
     CallOutcome result = CallOutcome.NONE;

@@ -116,6 +116,9 @@ final class CallSteps {
             world.recordViolation(Violation.CALL_TOO_LATE);
         }
         row.called = true;
+        for (AttemptRow earlier : world.rows) {
+            earlier.lookedUpSince |= !send && earlier.outOfFlight;
+        }
         row.afterMaxInFlight = !send && world.job.maxInFlightOver;
         if (send) {
             world.job.maxInFlightOver = false;

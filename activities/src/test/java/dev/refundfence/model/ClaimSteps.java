@@ -128,9 +128,6 @@ final class ClaimSteps {
         job.claimOld = false;
         job.next = kind;
         job.state = RefundState.RUNNING;
-        for (AttemptRow row : world.rows) {
-            row.lookedUpSince |= kind == ClaimKind.RECONCILE && row.outOfFlight;
-        }
         world.rows[job.attempt].claimId = id;
         world.rows[job.attempt].kind = kind;
     }

@@ -52,9 +52,11 @@ final class EnvironmentSteps {
         Job job = world.job;
         passes(world, Time.FLIGHT);
         job.maxInFlightOver = true;
+        // A search without operators needs fewer states. A script has unexpected resolutions under every setting.
+        boolean mayMeetOperator = setting.has(Fault.OPERATOR) || !world.trace.equals(Trace.NONE);
         job.claimOld |= job.claimId != 0 && !world.rows[job.attempt].called;
         for (AttemptRow row : world.rows) {
-            row.outOfFlight |= row.isUnanswered() && setting.has(Fault.OPERATOR);
+            row.outOfFlight |= row.isUnanswered() && mayMeetOperator;
         }
         stall(world);
     }

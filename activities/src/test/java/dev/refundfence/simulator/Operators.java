@@ -253,7 +253,7 @@ final class Operators {
                 ? book(own, "")
                 : !transfersFor(request).isEmpty()
                         ? new Command(Verb.TRANSFER)
-                        : Objects.requireNonNullElse(alreadyPaid(page), new Command(Verb.NOTHING_MOVED));
+                        : Objects.requireNonNullElse(request.heard == Heard.ACCEPTED ? alreadyPaid(page) : null, new Command(Verb.NOTHING_MOVED));
         Answer answer = submit(page, command, true);
         return answer instanceof Answer.TooEarly
                 || isTaken(
@@ -385,7 +385,7 @@ final class Operators {
     }
 
     private static String words(Answer answer, Request request, Command command) {
-        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + name(request) + ": " + command.words()
-                + ".";
+        return (answer instanceof Answer.Applied ? "decides" : "proposes") + " for " + name(request) + ": "
+                + command.words() + ".";
     }
 }

@@ -141,7 +141,7 @@ public final class Rows {
     /** {@code ago}: as in INTERVAL. */
     public void sendsWereBegun(long jobId, String ago) {
         execute("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
-                + " WHERE called_at IS NOT NULL AND job_id = " + jobId);
+                + " WHERE kind = 'send' AND called_at IS NOT NULL AND job_id = " + jobId);
         execute("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
                 + " WHERE first_sent_at IS NOT NULL AND id = " + jobId);
     }

@@ -280,11 +280,14 @@ public final class StoreFixture implements AutoCloseable {
         return jobId;
     }
 
-    /** A refund in review whose send was begun long ago and never answered. Its second claim was for a look-up. */
+    /** A refund in review whose send was begun long ago and never answered. The look-up of its second claim found nothing. */
     public ExpectedVersion inReview() {
         Fence sender = sending();
         rows.sendsWereBegun(sender.jobId(), "2 HOUR");
-        return toReview(takenOver(sender));
+        Fence asker = takenOver(sender);
+        begin(asker, NextAction.RECONCILE);
+        calls.store(new CallResult(rows.key(asker.jobId()), asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"), null));
+        return toReview(asker);
     }
 
     public ExpectedVersion toReview(Fence fence) {

@@ -44,7 +44,10 @@ class ArchitectureTest {
             "evidence.OutcomeColumns",
             "payment.Balances",
             "payment.Disputes",
-            "payment.ReportedRefunds",
+            "payment.Cases",
+"payment.LockedOutflow",
+"payment.Origin",
+"payment.Outflows",
             "outbox.RefundEvent",
             "job.EvidenceRule",
             "job.Jobs",
@@ -60,6 +63,7 @@ class ArchitectureTest {
 
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages(BASE);
 
     @Test

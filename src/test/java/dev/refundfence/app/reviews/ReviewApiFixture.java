@@ -265,6 +265,9 @@ final class ReviewApiFixture implements AutoCloseable {
                 .param(key)
                 .update();
         toReview(job(key), NextAction.RECONCILE);
+        sql.sql("UPDATE refund_attempts SET outcome = 'not_found' WHERE kind = 'reconcile' AND job_id = ?")
+                .param(job(key))
+                .update();
         return key;
     }
 
@@ -301,7 +304,7 @@ final class ReviewApiFixture implements AutoCloseable {
 
     void sendsWereBegun(long jobId, String ago) {
         sql.sql("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
-                        + " WHERE called_at IS NOT NULL AND job_id = ?")
+                        + " WHERE kind = 'send' AND called_at IS NOT NULL AND job_id = ?")
                 .param(jobId)
                 .update();
         sql.sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago + " WHERE id = ?")

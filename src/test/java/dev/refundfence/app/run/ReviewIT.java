@@ -65,8 +65,6 @@ class ReviewIT {
                         "review",
                         "resolve",
                         "odd-1",
-                        "--version",
-                        refunds("review", "show", "odd-1").replaceFirst("(?s).*?Version (\\w+).*", "$1"),
                         "--resolution",
                         "confirm_succeeded",
                         "--evidence",

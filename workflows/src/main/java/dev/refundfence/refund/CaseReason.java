@@ -6,11 +6,11 @@ import java.util.Locale;
 public enum CaseReason {
     /** The caller heard that the refund was not paid by the provider, but an outflow for it is confirmed. */
     SUCCEEDED_AFTER_FAILED,
-    /** More than one confirmed outflow pays the refund. */
+    /** More than one confirmed outflow pays the refund, or other money has left when its send could no longer be stopped. */
     PAID_TWICE,
     /** The refund succeeded, but its confirmed outflow has another id or amount than the caller heard. */
     BOOKING_DIFFERS,
-    /** The caller heard that the refund was paid, but the outflow that paid it no longer counts for it. */
+    /** The caller heard that the refund was paid, but the outflow that paid it no longer counts for it, or is too small. */
     NOT_PAID_AFTER_ALL,
     /** More has left the payment than was captured. */
     EXCEEDS_CAPTURED,

@@ -93,9 +93,10 @@ public record OutflowStatus(
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
     public OutflowStatus hinted(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
+        // A bank transfer that comes back can make a succeeded refund pending again, and fail it weeks later.
         boolean agrees = says == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED && says != Status.UNKNOWN;
+                : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven == Status.SUCCEEDED);
         if (agrees) {
             return this;
         }
@@ -179,8 +180,8 @@ public record OutflowStatus(
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        boolean agreesWithOperators = state == State.CONFIRMED && doubt.says() == Status.SUCCEEDED;
-        return with(agreesWithOperators ? null : doubt.forPeople());
+        boolean changesNoSum = state == State.CONFIRMED && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING);
+        return with(changesNoSum ? null : doubt.forPeople());
     }
 
     /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */

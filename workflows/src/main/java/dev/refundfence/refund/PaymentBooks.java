@@ -45,8 +45,8 @@ public final class PaymentBooks {
         }
     }
 
-    /** The provider's refund that a refund was booked as. */
-    public record Booking(String providerRefundId, Money moved) {}
+    /** The provider's refund that a refund was booked as, and when. */
+    public record Booking(String providerRefundId, Money moved, Instant at) {}
 
     /**
      * What two operators have said about a refund and one of its suspects, which is an outflow or a later refund.
@@ -135,14 +135,27 @@ public final class PaymentBooks {
         return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
     }
 
-    /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
+    /**
+     * No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment.
+     * Unexplained money counts only as far as no outside refund or dispute has been confirmed since.
+     */
     public long counted(Outflow outflow) {
         Money amount = outflow.amount();
-        if (amount != null && amount.currency().equals(captured.currency())) {
-            return amount.minor();
-        }
         Refund refund = refunds.get(outflow.pays());
-        return refund == null ? captured.minor() : refund.amountMinor();
+        long minor = amount != null && amount.currency().equals(captured.currency())
+                ? amount.minor()
+                : refund == null ? captured.minor() : refund.amountMinor();
+        Instant since = outflow.countedAt();
+        if (outflow.kind() != Kind.UNEXPLAINED || !outflow.isConfirmed() || since == null) {
+            return minor;
+        }
+        return Math.max(
+                0,
+                minor
+                        - sum(other -> (other.kind() == Kind.REFUND || other.kind() == Kind.DISPUTE)
+                                && other.isConfirmed()
+                                && (other.pays() == null || other.assigned())
+                                && !isBefore(other.countedAt(), since)));
     }
 
     /** Whether it is the only outflow of a refund that we sent, and whose caller never heard that it failed. */
@@ -164,7 +177,7 @@ public final class PaymentBooks {
                 && (!outflow.counts() || !refund.state().isClosed() || isBooked(outflow));
     }
 
-    private boolean isBooked(Outflow outflow) {
+    boolean isBooked(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
                 && refund.booking() != null
@@ -280,75 +293,16 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** Whether two operators have said that this outflow has paid the debt of another refund. */
-    public boolean hasPaidAnother(long outflowId, Refund refund) {
-        return answers.stream()
-                .anyMatch(answer -> answer.paid()
-                        && answer.refundId() != refund.id()
-                        && Objects.equals(answer.outflowId(), outflowId));
-    }
+
 
     /** All that a person must decide, except refunds in review. */
     public List<Case> cases() {
-        List<Case> cases = new ArrayList<>();
-        for (Refund refund : refunds.values()) {
-            CaseReason reason = difference(refund);
-            if (reason != null) {
-                String facts = refund.state() + " " + refund.booking() + " " + facts(confirmedFor(refund));
-                cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
-            }
-        }
-        for (Outflow outflow : outflows) {
-            boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == State.REPORTED;
-            if (proposed || outflow.status().isOverdue()) {
-                CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
-                cases.add(new Case(reason, outflow.pays(), outflow.id(), counted(outflow), ""));
-            }
-        }
-        long excess = sum(Outflow::isConfirmed) - captured.minor();
-        if (excess > 0) {
-            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, Long.toString(excess)));
-        }
-        return cases;
+        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).cases();
     }
 
     /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
     public @Nullable CaseReason difference(Refund refund) {
-        if (!refund.state().isClosed()) {
-            return null;
-        }
-        List<Outflow> paid = confirmedFor(refund);
-        if (paid.size() != 1) {
-            return !paid.isEmpty() ? CaseReason.PAID_TWICE : refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
-        }
-        Outflow only = paid.getFirst();
-        Booking booking = refund.booking();
-        if (booking != null) {
-            boolean asTold =
-                    isBooked(only) && (only.amount() == null || booking.moved().equals(only.amount()));
-            return asTold ? null : CaseReason.BOOKING_DIFFERS;
-        }
-        boolean byProvider = only.kind() == Kind.REFUND && Objects.equals(only.pays(), refund.id());
-        return refund.paidAnotherWay() && !byProvider ? null : CaseReason.SUCCEEDED_AFTER_FAILED;
-    }
-
-    /** Its own confirmed outflows, and the one that has paid its debt according to two operators. */
-    private List<Outflow> confirmedFor(Refund refund) {
-        Stream<Outflow> others = !refund.paidAnotherWay()
-                ? Stream.empty()
-                : answers(refund, true).stream()
-                        .flatMap(answer ->
-                                outflows.stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
-        return Stream.concat(paying(refund).stream(), others)
-                .filter(Outflow::isConfirmed)
-                .distinct()
-                .toList();
-    }
-
-    private static List<String> facts(List<Outflow> outflows) {
-        return outflows.stream()
-                .map(outflow -> outflow.id() + " " + outflow.amount())
-                .toList();
+        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).difference(refund);
     }
 
     private List<Answer> answers(Refund refund, boolean paid) {
@@ -365,7 +319,7 @@ public final class PaymentBooks {
         return refunds.values().stream().filter(refund -> !refund.state().isClosed());
     }
 
-    private long sum(Predicate<Outflow> which) {
+    long sum(Predicate<Outflow> which) {
         return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, PaymentBooks::plus);
     }
 

@@ -46,11 +46,18 @@ public record RefundFacts(
                 .max(Comparator.naturalOrder());
     }
 
-    /** Whether a look-up was claimed at this time or later. */
+    /** Whether a look-up began at this time or later. */
     public boolean isLookedUpSince(Instant time) {
         return calls.stream()
                 .anyMatch(call ->
-                        call.kind() == NextAction.RECONCILE && !call.claimedAt().isBefore(time));
+                        call.kind() == NextAction.RECONCILE && call.calledAt() != null && !call.begun().isBefore(time));
+    }
+
+    /** Whether a look-up that began at this time or later has got an answer. */
+    public boolean isAnsweredSince(Instant time) {
+        return calls.stream()
+                .filter(call -> call.kind() == NextAction.RECONCILE && !call.begun().isBefore(time))
+                .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
     }
 
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */

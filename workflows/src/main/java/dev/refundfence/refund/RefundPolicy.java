@@ -147,7 +147,7 @@ public final class RefundPolicy {
             case REVIEW -> new Review(reason.reviewReason(), why);
             case REVIEW_UNLESS_IN_DOUBT ->
                 hasSendInDoubt() ? tryLater(notSent, why) : new Review(reason.reviewReason(), why);
-            case FAIL -> facts.openSends().isEmpty() ? new Fail(reason.word()) : tryLater(notSent, why);
+            case FAIL -> hasSendInDoubt() ? tryLater(notSent, why) : new Fail(reason.word());
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case WAIT -> tryLater(notSent, why);
         };

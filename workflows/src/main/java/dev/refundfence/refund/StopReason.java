@@ -74,7 +74,7 @@ public enum StopReason {
         REVIEW,
         /** Ask a person now, but wait while an earlier send may have been executed. */
         REVIEW_UNLESS_IN_DOUBT,
-        /** Fail the refund, but wait if an earlier send may have reached the provider. */
+        /** Fail the refund, but wait while an earlier send may have been executed. */
         FAIL
     }
 

@@ -18,6 +18,7 @@ import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -146,7 +147,7 @@ final class StripePayments {
             listDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
-        boolean known = refunded == 0 || (total != null && total.minor() == knownRefundedMinor);
+        boolean known = (refunded == 0 && knownRefundedMinor <= 0) || (total != null && total.minor() == knownRefundedMinor);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -163,8 +164,8 @@ final class StripePayments {
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
         for (StripeBody item : items) {
-            // Dated by its creation, so that every event about it counts as newer.
-            Dispute dispute = required(item.dispute(item.madeAt()));
+            // Dated now, so that a win that it shows is newer than the loss before it.
+            Dispute dispute = required(item.dispute(Instant.now()));
             if (!item.isInquiry()) {
                 disputes.add(dispute);
             }

@@ -119,9 +119,19 @@ public final class EvidenceInbox {
         return store(source.origin(Outflow.Source.EVENT), dedupKey(source, event.id()), event);
     }
 
-    /** Stores a line of a settlement file, as a hint. What an earlier file has said is not stored again. */
+    /** Stores a line of a settlement file, as a hint. What an earlier file has said is not stored again, but is looked up again. */
     public InboxAnswer store(EvidenceSource source, SettlementLine line) {
-        return store(source.origin(Outflow.Source.SETTLEMENT).asHint(), dedupKey(source, line), line.event());
+        Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
+        InboxAnswer answer = store(origin, dedupKey(source, line), line.event());
+        if (answer instanceof InboxAnswer.SeenBefore) {
+            // It may have been refuted then, and be true now.
+            transactions.write(sql -> {
+                Long jobId = find(sql, origin, line.event().about());
+                LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+                return EvidenceRule.count(sql, refund, line.reported(), origin, line.reported().outcome());
+            });
+        }
+        return answer;
     }
 
     /** Stores lines that match none of our refunds, many with each statement; those of our payments count as made outside. Idempotent. */

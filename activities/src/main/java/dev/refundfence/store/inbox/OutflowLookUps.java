@@ -6,8 +6,11 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Backoff;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Hold;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.OutflowStatus;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
@@ -15,6 +18,7 @@ import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
@@ -26,6 +30,7 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
+import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
@@ -36,6 +41,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +86,34 @@ public final class OutflowLookUps {
                 .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.desc())
                 .limit(limit)
                 .fetch(OUTFLOWS.ID));
+    }
+
+    /**
+     * Makes a read due of each payment whose dispute has held a refund for {@code interval} since it was last read, because the event
+     * that ends the dispute may be lost. Only for a provider whose payments can be read.
+     */
+    public void recheckDisputes(String provider, String account, Duration interval) {
+        Field<Instant> longAgo = DatabaseClock.in(interval.negated());
+        List<PaymentsRecord> payments = transactions.read(sql -> sql.selectDistinct(PAYMENTS.fields())
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_hold"))
+                .straightJoin(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .where(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()), REFUND_JOBS.UPDATED_AT.lt(longAgo))
+                .and(PAYMENTS.PROVIDER.eq(provider))
+                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+                .andNotExists(DSL.selectOne()
+                        .from(OUTFLOWS)
+                        .where(Outflows.ofAccount(provider, account, Outflow.Kind.UNEXPLAINED))
+                        .and(OUTFLOWS.REFERENCE.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
+                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().or(OUTFLOWS.NOT_BEFORE.ge(longAgo))))
+                .fetchInto(PAYMENTS));
+        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+        for (PaymentsRecord payment : payments) {
+            transactions.write(sql -> {
+                Outflows.hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
+                return true;
+            });
+        }
     }
 
     /** Claims a look-up that {@link #due} has listed. Empty if it is no longer due, or if an open refund's own claims poll it. */

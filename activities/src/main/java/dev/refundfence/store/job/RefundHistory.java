@@ -177,6 +177,11 @@ public record RefundHistory(
                 pauseChangedAt);
     }
 
+    /** Whether the newest claim found that the refund's account is no longer configured, so that nothing can be asked. */
+    public boolean isAccountGone() {
+        return !claims.isEmpty() && claims.getLast().stopReason() == StopReason.WRONG_ACCOUNT;
+    }
+
     /** The outcome of the newest claim's call. Read from the claim's record, which all copies of the activity share. */
     ProviderOutcome lastOutcome() {
         Claim claim = claims.getLast();

@@ -42,6 +42,7 @@ public final class Balances {
             REFUND_JOBS.AMOUNT_MINOR,
             REFUND_JOBS.CURRENCY,
             REFUND_JOBS.CREATED_AT,
+            REFUND_JOBS.CLOSED_AT,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
             REFUND_JOBS.REFUSED,
@@ -257,7 +258,7 @@ public final class Balances {
                         ? new PaymentBooks.Booking(
                                 row.getProviderRefundId(),
                                 Objects.requireNonNullElse(
-                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())))
+                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())), row.getClosedAt())
                         : null);
     }
 }

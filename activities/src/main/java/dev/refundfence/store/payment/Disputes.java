@@ -72,6 +72,13 @@ public final class Disputes {
         return payment != null;
     }
 
+    /** Whether the payment is flagged, or its provider has reported a dispute that is not decided. Its caller can clear only the flag. */
+    public static boolean isDisputed(DSLContext sql, PaymentsRecord payment) {
+        var at = new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+        return payment.getDisputed()
+                || reports(sql, at).values().stream().anyMatch(reports -> is(deciding(reports), Status.OPEN));
+    }
+
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
         Collection<Result<DisputeReportsRecord>> disputes = reports(sql, at).values();

@@ -168,7 +168,8 @@ public final class Outflows {
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
             PaymentBooks books = Balances.books(sql, payment);
-            if (total.minor() <= books.refundedAtProvider()) {
+            // A lower total may be old, or hide a return.
+            if (total.minor() > 0 && total.minor() == books.refundedAtProvider()) {
                 return;
             }
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());

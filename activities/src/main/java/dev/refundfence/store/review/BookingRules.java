@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** The rules about the provider's refund that {@code confirm_succeeded} names. */
 record BookingRules(Situation situation) {
 
-    /** One operator may only book a confirmed outflow as an approved refund, within the threshold. */
+    /** One operator may only book the confirmed outflow that pays an approved refund already, within the threshold. */
     boolean needsTwo(Details details, Staff staff) {
         OutflowsRecord row = booked(details);
         Money moved = details.moved(situation.ordered());
         return row == null
+                || !situation.row().getId().equals(row.getJobId())
                 || !Outflows.of(row).isConfirmed()
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
-                || situation.books().hasPaidAnother(row.getId(), situation.refund())
                 || situation.refund().refused()
                 || Holds.lacksApproval(situation.sql(), situation.row(), situation.history())
                 || !moved.currency().equals(situation.ordered().currency())

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What a refund's sends, including those that the database may have lost, allow operators to decide. Each method returns null if nothing stops it. */
+/** What a refund's sends, including those that the database may have lost, allow operators to decide. A refusal is null if nothing stops it. */
 record OpenSends(Situation situation, ProviderContract contract) {
 
     /** Before a decision that takes the refund as unpaid by the provider, and ends its look-ups. */
@@ -40,6 +40,14 @@ record OpenSends(Situation situation, ProviderContract contract) {
                 : refused;
     }
 
+    /** Whether a send is unanswered, and no look-up since has got an answer either. */
+    boolean isProviderSilent() {
+        return contract.lookup().findsWithoutId()
+                && facts().lastUnansweredSendAt()
+                        .filter(sent -> !facts().isAnsweredSince(arrivesBy(sent)))
+                        .isPresent();
+    }
+
     private @Nullable Refused inFlight() {
         Duration untilArrived = DatabaseClock.between(
                 situation.history().now(),
@@ -63,7 +71,7 @@ record OpenSends(Situation situation, ProviderContract contract) {
                     "the database changed servers and may have lost a send: once it is resumed with --new-database, use"
                             + " look_up_again first");
         }
-        boolean unasked = contract.lookup().findsWithoutId()
+        boolean unasked = contract.lookup().findsWithoutId() && !situation.history().isAccountGone()
                 && facts().lastUnansweredSendAt()
                         .filter(sent -> !facts().isLookedUpSince(arrivesBy(sent)))
                         .isPresent();

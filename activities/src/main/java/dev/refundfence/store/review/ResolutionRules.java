@@ -115,11 +115,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         () -> unpaid(situation.books().paying(situation.refund())),
                         () -> suspects(situation.books().suspectsOfSend(situation.refund()), List.of()),
                         () -> sends().beforeResend());
-            // A transfer that was made is a fact, whatever has happened since.
+            // A transfer that two operators have confirmed is a fact, whatever has happened since.
             case PAID_ANOTHER_WAY ->
                 first(
                         () -> unpaid(situation.own(Kind.REFUND)),
-                        () -> situation.own(Kind.TRANSFER).isEmpty()
+                        () -> situation.own(Kind.TRANSFER).stream().noneMatch(Outflow::isConfirmed)
                                 ? first(this::otherMoney, () -> sends().beforeEnd())
                                 : null);
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
@@ -151,12 +151,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private @Nullable Refused otherMoney() {
-        if (situation.payment().getDisputed()) {
+        if (situation.disputed()) {
             return new Refused(
                     Obstacle.PAYMENT_DISPUTED,
                     "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
         }
-        List<Outflow> awaited = situation.books().awaited();
+        List<Outflow> awaited = situation.books().awaited().stream()
+.filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow)).toList();
         return awaited.isEmpty()
                 ? suspects(
                         situation.books().suspectsOfTransfer(situation.refund()),
@@ -185,7 +186,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
             case CONFIRM_NOTHING_MOVED ->
-                !isInReview() || !staff.mayDecideAlone(situation.ordered()) || isPayingWithoutId();
+                !isInReview() || !staff.mayDecideAlone(situation.ordered()) || isPayingWithoutId() || sends().isProviderSilent();
             case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
             default -> true;
         };

@@ -16,6 +16,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.Disputes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 record Situation(
         DSLContext sql,
         PaymentsRecord payment,
+        boolean disputed,
         PaymentBooks books,
         List<CasesRecord> cases,
         @Nullable Job job,
@@ -50,7 +52,7 @@ record Situation(
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
-        return new Situation(sql, payment, Balances.books(sql, payment), Cases.of(sql, payment), job, newest);
+        return new Situation(sql, payment, Disputes.isDisputed(sql, payment), Balances.books(sql, payment), Cases.of(sql, payment), job, newest);
     }
 
     /** The same, after this transaction has changed something. */
@@ -167,7 +169,7 @@ record Situation(
                 facts,
                 payment.getScope(),
                 payment.getPaymentId(),
-                payment.getDisputed(),
+                disputed,
                 newest == null ? null : newest.getId(),
                 Stream.concat(outflows().stream(), suspects().stream())
                         .map(Outflow::facts)
@@ -199,7 +201,7 @@ record Situation(
                 outflows().stream().map(books::entry).toList(),
                 suspects().stream().map(books::entry).toList(),
                 laterRefunds(),
-                payment.getDisputed(),
+                disputed,
                 ownCases().stream().map(this::shown).toList(),
                 waits ? Objects.requireNonNull(newest).getId() : null);
     }
