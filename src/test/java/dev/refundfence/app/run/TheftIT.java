@@ -94,7 +94,6 @@ class TheftIT {
         AcceptResult planted = WorkflowClient.executeUpdateWithStart(
                 run::accept,
                 stored,
-                "ticket",
                 UpdateOptions.<AcceptResult>newBuilder()
                         .setUpdateId(request.hash())
                         .build(),

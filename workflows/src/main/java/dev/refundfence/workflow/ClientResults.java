@@ -19,18 +19,18 @@ final class ClientResults {
 
     private ClientResults() {}
 
-    static AcceptResult toClient(AcceptAnswer answer, @Nullable String ticket) {
+    static AcceptResult toClient(AcceptAnswer answer) {
         return switch (answer) {
             case AcceptAnswer.Accepted a ->
-                new AcceptResult(AcceptResult.ACCEPTED, state(a.refund()), null, null, ticket, view(a.refund()));
+                new AcceptResult(AcceptResult.ACCEPTED, state(a.refund()), null, null, view(a.refund()));
             case AcceptAnswer.AlreadyAccepted a ->
                 new AcceptResult(
-                        AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, ticket, view(a.refund()));
+                        AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, view(a.refund()));
             case AcceptAnswer.Refused r ->
                 new AcceptResult(
-                        AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), ticket, null);
+                        AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), null);
             case AcceptAnswer.Conflict c ->
-                new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), ticket, null);
+                new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), null);
         };
     }
 

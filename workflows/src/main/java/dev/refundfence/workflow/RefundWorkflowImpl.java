@@ -1,5 +1,6 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.refund.OperatorText;
 import static dev.refundfence.workflow.RefundSteps.call;
 import static dev.refundfence.workflow.RefundSteps.gate;
 import static dev.refundfence.workflow.RefundSteps.ordinary;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
+    // In review or on hold nothing is due, so the sweep would not replace a lost wake-up.
+    private static final Duration RECHECK = Duration.ofHours(1);
+
     private final OperatorView view;
     private final RunRequests requests;
     private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
@@ -112,7 +116,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         if (due == null) {
             boolean held = refund.state() == RefundState.READY;
             view.idle(refund, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
-            Workflow.await(requests::isWoken);
+            RefundSteps.await(RECHECK, "wait " + OperatorText.time(RECHECK) + ", then read again", requests::isWoken);
         } else if (due.isPositive()) {
             // Round up: timers have milliseconds and the database microseconds, and the timer must not fire early.
             Duration time = Duration.ofMillis(due.toMillis() + 1);
@@ -144,8 +148,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     @Override
-    public AcceptResult accept(RefundOrder order, @Nullable String ticket) {
-        return ClientResults.toClient(requests.accept(RunRequests.orUnreadable(order)), ticket);
+    public AcceptResult accept(RefundOrder order) {
+        return ClientResults.toClient(requests.accept(RunRequests.orUnreadable(order)));
     }
 
     @Override

@@ -57,12 +57,19 @@ final class RunRequests {
     }
 
     AcceptAnswer accept(RefundOrder order) {
-        AcceptAnswer answer = ownAnswer != null && order.equals(own) ? ownAnswer.get() : store(order);
-        if (answer instanceof AcceptAnswer.Accepted first) {
-            answer = acceptedReported ? new AcceptAnswer.AlreadyAccepted(first.refund()) : first;
-            acceptedReported = true;
-        }
+        // Only an acceptance in progress is shared: the database may have lost the row of a finished one.
+        AcceptAnswer answer = ownAnswer != null && !ownAnswer.isCompleted() && order.equals(own)
+                ? shared(ownAnswer.get())
+                : store(order);
         callerWaits |= ClientResults.callMayFollow(answer);
+        return answer;
+    }
+
+    private AcceptAnswer shared(AcceptAnswer answer) {
+        if (acceptedReported && answer instanceof AcceptAnswer.Accepted first) {
+            return new AcceptAnswer.AlreadyAccepted(first.refund());
+        }
+        acceptedReported = true;
         return answer;
     }
 

@@ -1,5 +1,12 @@
 package dev.refundfence.workflow;
 
+import io.temporal.client.WorkflowStub;
+import java.util.List;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
+import static dev.refundfence.workflow.ActivityResults.due;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.accepted;
 import static dev.refundfence.workflow.ActivityResults.conflict;
@@ -35,17 +42,35 @@ class AcceptanceTest {
     private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
     @Test
-    void a_request_and_its_repeat_are_answered_while_the_provider_is_silent() throws Exception {
+    void a_first_request_takes_one_step_and_is_answered_while_the_provider_is_silent() throws Exception {
         script.block("send");
 
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
         script.awaitStep("send");
-        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("ready"));
         fixture.assertAnsweredBeforeTheClaim();
+        assertThat(script.steps()).containsExactly("accept", "claim", "send");
 
         script.release("send");
         assertThat(fixture.await()).isEqualTo(new RefundResult("succeeded", "re_1", null));
-        assertThat(fixture.request()).isInstanceOf(Acceptance.AlreadyAccepted.class);
+        assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted("succeeded"));
+        assertThat(script.steps()).containsOnlyOnce("send");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_repeated_request_stores_a_refund_that_the_database_has_lost(boolean runHasEnded) throws Exception {
+        script.on("claim", unclaimed(Result.PAUSED, due().delayed(DAY, "paused: database_changed")));
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
+        fixture.awaitIdle();
+        script.stored(null);
+        if (runHasEnded) {
+            fixture.wake();
+            assertThat(fixture.result().state()).isEqualTo("not_found");
+        }
+
+        assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
+
+        assertThat(fixture.await().state()).isEqualTo("succeeded");
         assertThat(script.steps()).containsOnlyOnce("send");
     }
 
@@ -92,7 +117,7 @@ class AcceptanceTest {
 
     @Test
     void a_refusal_that_is_not_stored_is_evaluated_anew_when_asked_again() {
-        script.on("accept", refused(RefusalCode.PAYMENT_UNKNOWN), refused(RefusalCode.PAYMENT_UNKNOWN));
+        script.on("accept", refused(RefusalCode.PAYMENT_UNKNOWN));
 
         assertThat(fixture.request()).isInstanceOf(Acceptance.Refused.class);
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
@@ -129,7 +154,7 @@ class AcceptanceTest {
                 .block("claim");
         fixture.request();
         var last = fixture.newest()
-                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order(999), null);
+                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order(999));
         script.release("claim");
 
         assertThat(last.getResult().answer()).isEqualTo("conflict");
@@ -145,12 +170,12 @@ class AcceptanceTest {
 
     @Test
     void only_the_first_update_of_one_acceptance_gets_accepted() {
-        script.block("claim");
-        fixture.request();
+        script.on("accept", databaseDown(Duration.ofSeconds(3)));
+        WorkflowStub run = fixture.start(fixture.order);
+        var first = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
+        var second = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
 
-        assertThat(fixture.newest()
-                        .update("accept", AcceptResult.class, fixture.order, null)
-                        .answer())
-                .isEqualTo("already_accepted");
+        assertThat(List.of(first.getResult().answer(), second.getResult().answer()))
+                .containsExactlyInAnyOrder("accepted", "already_accepted");
     }
 }

@@ -76,7 +76,7 @@ class CancelTest {
     void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnOrder) {
         script.on("accept", databaseDown(DAY)).on("claim", databaseDown(DAY));
         WorkflowStub run = fixture.start(ofTheRunsOwnOrder ? fixture.order : RefundOrder.stored("shop", fixture.key));
-        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order, null);
+        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
 
         run.startUpdate("cancel", WorkflowUpdateStage.ACCEPTED, CancelResult.class, "signature");
 

@@ -57,7 +57,7 @@ class MalformedInputTest {
         WorkflowStub run = fixture.start(fixture.order);
 
         orders().forEach(order -> assertThat(
-                        run.update("accept", AcceptResult.class, order, null).answer())
+                        run.update("accept", AcceptResult.class, order).answer())
                 .isEqualTo("refused"));
         assertThat(run.update("accept", AcceptResult.class).answer()).isEqualTo("refused");
         assertThatThrownBy(() -> run.update("cancel", CancelResult.class, Map.of()))

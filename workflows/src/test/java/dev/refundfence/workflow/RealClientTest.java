@@ -49,10 +49,10 @@ class RealClientTest {
 
         assertThat(answers)
                 .containsOnlyOnce(new Acceptance.Accepted())
-                .filteredOn(new Acceptance.AlreadyAccepted("ready")::equals)
+                .filteredOn(Acceptance.AlreadyAccepted.class::isInstance)
                 .hasSize(199);
         assertThat(fixture.await().state()).isEqualTo("succeeded");
-        assertThat(script.steps()).containsOnlyOnce("accept", "send");
+        assertThat(script.steps()).containsOnlyOnce("send");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.refundfence.workflow;
 
+import static dev.refundfence.workflow.ActivityResults.cancelled;
+import static dev.refundfence.workflow.ActivityResults.inReview;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.Hold;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.applied;
 import static dev.refundfence.workflow.ActivityResults.claimed;
@@ -158,7 +162,6 @@ class RefundWorkflowTest {
         script.on("send", report(Verdict.MANUAL_REVIEW));
         fixture.start(fixture.order);
         fixture.awaitIdle();
-        WorkflowFixture.skip(Duration.ofDays(30));
         assertThat(script.steps()).endsWith("manualReview");
 
         fixture.wake();
@@ -168,6 +171,21 @@ class RefundWorkflowTest {
 
         assertThat(fixture.result().state()).isEqualTo("succeeded");
         assertThat(script.steps()).endsWith("manualReview", "claim", "claim", "reconcile", "complete");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"IN_REVIEW", "HELD"})
+    void a_refund_that_operators_close_without_a_wake_up_ends_its_run_after_an_hour(Result why) {
+        RefundStatus row = why == Result.HELD ? due().delayed(null, Hold.APPROVAL.text()) : inReview();
+        script.on("claim", unclaimed(why, row), unclaimed(why, row), unclaimed(Result.CLOSED, cancelled()));
+        fixture.start(fixture.order);
+        fixture.awaitIdle();
+
+        WorkflowFixture.skip(Duration.ofHours(3));
+
+        until(() -> script.asked("claim").size() == 3);
+        assertThat(fixture.result().state()).isEqualTo("cancelled");
+        assertThat(timers()).containsExactly(Duration.ofHours(1), Duration.ofHours(1));
     }
 
     @Test

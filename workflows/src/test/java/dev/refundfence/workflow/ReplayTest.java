@@ -57,8 +57,8 @@ class ReplayTest {
         }
 
         @Override
-        public AcceptResult accept(RefundOrder order, @Nullable String ticket) {
-            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null, null, null);
+        public AcceptResult accept(RefundOrder order) {
+            return new AcceptResult(AcceptResult.ACCEPTED, null, null, null, null);
         }
 
         @Override

@@ -5,7 +5,7 @@ import dev.refundfence.refund.RefusalCode;
 /** The result of requesting a refund. Once a request is stored, repeating it gives an equivalent result. */
 public sealed interface Acceptance {
 
-    /** The refund is stored, its amount is reserved, and it will be paid at most once. At most one request gets this result. */
+    /** The refund is stored, its amount is reserved, and it will be paid at most once. Only the request that stored it gets this result. */
     record Accepted() implements Acceptance {}
 
     /** The same refund was accepted before; treat this like {@link Accepted}. {@code state}: its state when it was read. */

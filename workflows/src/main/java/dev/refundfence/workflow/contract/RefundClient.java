@@ -14,8 +14,12 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowServiceException;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  * permission). The request may still take effect.
  *
  * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Reading such a refund
- * starts a short run, which needs a worker.
+ * starts a short run, which needs a worker. Every request reaches the database, or joins an identical one of this client that is under way. So a repeat stores a refund that a failover has
+ * lost. {@link #status} and {@link #await} report what an open run last read: if its wake-up was lost, they are behind until its
+ * next timer, which is an hour in review or on hold.
  *
  * <p><b>During a call to the provider</b>, a status, cancel or request for that refund may wait until the call ends. The request
- * that started the run, and its repeats, do not wait.
+ * that started the run does not wait.
  *
  * <p>Thread-safe. Works with Temporal's default data converter. A malformed scope or key throws {@link IllegalArgumentException},
  * except in an order, where it gives a refusal.
@@ -54,6 +60,7 @@ public final class RefundClient {
             Set.of(RefundResult.REFUSED, RefundResult.CONFLICT, RefundResult.NOT_FOUND);
 
     private final RefundRuns runs;
+    private final Map<List<Object>, CompletableFuture<AcceptResult>> requesting = new ConcurrentHashMap<>();
     private final @Nullable OrderSigner signer;
 
     /**
@@ -97,7 +104,7 @@ public final class RefundClient {
         return switch (RefundOrders.parse(order)) {
             case RefundOrders.Refused r -> new Acceptance.Refused(r.code(), r.message());
             case RefundOrders.Parsed p ->
-                acceptFresh(signer == null ? withoutText(order) : signer.protect(order, p.request()), p.request());
+                accept(signer == null ? withoutText(order) : signer.protect(order, p.request()), p.request());
         };
     }
 
@@ -181,17 +188,32 @@ public final class RefundClient {
         return order.withText(null, null, order.encryptedText());
     }
 
-    private Acceptance acceptFresh(RefundOrder order, RefundRequest request) {
-        // Prefer the signature as update id: anyone can compute the hash and use it first for a different update.
-        Acceptance answer = accept(order, request, Objects.requireNonNullElse(order.signature(), request.hash()));
-        // Temporal replays the result of a known update id, even after the run has closed. An unstored refusal may be
-        // outdated (the payment may be registered by now), so repeat the request with a new id.
-        boolean mayBeOld = answer instanceof Acceptance.Refused r && !r.code().isStored();
-        return mayBeOld ? accept(order, request, request.hash() + "/" + RefundRuns.freshId()) : answer;
+    // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
+    private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
+        List<Object> same = List.of(request.key(), request.hash());
+        var own = new CompletableFuture<AcceptResult>();
+        CompletableFuture<AcceptResult> first = requesting.putIfAbsent(same, own);
+        if (first != null) {
+            try {
+                return first.join().asRepeat();
+            } catch (CompletionException failed) {
+                throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+            }
+        }
+        try {
+            AcceptResult result = runs.accept(order, RefundStarts.options(request));
+            requesting.remove(same);
+            own.complete(result);
+            return result;
+        } catch (RuntimeException | Error e) {
+            requesting.remove(same);
+            own.completeExceptionally(e);
+            throw e;
+        }
     }
 
-    private Acceptance accept(RefundOrder order, RefundRequest request, String updateId) {
-        AcceptResult result = runs.accept(order, RefundStarts.options(request), updateId);
+    private Acceptance accept(RefundOrder order, RefundRequest request) {
+        AcceptResult result = acceptOnce(order, request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted(String.valueOf(result.state()));

@@ -59,30 +59,23 @@ final class RefundRuns {
         this.timeout = timeout;
     }
 
-    /**
-     * Requests a refund. Temporal replays the result of a known update id while it retains the run, so a replayed
-     * {@code accepted} is changed to {@code already_accepted}.
-     */
-    AcceptResult accept(RefundOrder order, WorkflowOptions options, String updateId) {
-        String ticket = freshId();
-        AcceptResult result = sendUpdate(options.getWorkflowId(), updateId, id -> {
+    AcceptResult accept(RefundOrder order, WorkflowOptions options) {
+        return sendUpdate(options.getWorkflowId(), id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
-                    refund::accept, order, ticket, update(id), new WithStartWorkflowOperation<>(refund::run, order));
+                    refund::accept, order, update(id), new WithStartWorkflowOperation<>(refund::run, order));
         });
-        boolean isRepeated = result.ticket() != null && !result.ticket().equals(ticket);
-        return isRepeated && result.answer().equals(AcceptResult.ACCEPTED) ? result.asRepeat() : result;
     }
 
     /** Reads a refund from the database by its key. */
     AcceptResult readStored(RefundKey key) {
         RefundOrder stored = stored(key);
-        return accept(stored, RefundStarts.options(key, stored), freshId());
+        return accept(stored, RefundStarts.options(key, stored));
     }
 
     CancelResult cancel(RefundKey key, @Nullable String signature) {
         RefundOrder stored = stored(key);
-        return sendUpdate(WorkflowIds.of(key), freshId(), id -> {
+        return sendUpdate(WorkflowIds.of(key), id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
                     refund::cancel, signature, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
@@ -135,11 +128,11 @@ final class RefundRuns {
         return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
-    private <R> R sendUpdate(String workflowId, String updateId, Function<String, WorkflowUpdateHandle<R>> request) {
+    private <R> R sendUpdate(String workflowId, Function<String, WorkflowUpdateHandle<R>> request) {
         Deadline deadline = Deadline.of(timeout);
         for (int tries = 1; ; tries++) {
-            // A closed run would replay its failure for the same update id.
-            String id = tries == 1 ? updateId : updateId + "/" + freshId();
+            // Always new: for a known id Temporal returns its recorded result, and the database is not asked.
+            String id = UUID.randomUUID().toString();
             try {
                 return withDeadline(
                         workflowId,
@@ -208,11 +201,6 @@ final class RefundRuns {
 
     static RefundOrder stored(RefundKey key) {
         return RefundOrder.stored(key.scope().value(), key.operationKey().value());
-    }
-
-    /** A new update id or ticket. */
-    static String freshId() {
-        return UUID.randomUUID().toString();
     }
 
     /** A deadline on the monotonic clock. */

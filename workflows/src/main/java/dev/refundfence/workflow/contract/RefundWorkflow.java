@@ -17,14 +17,13 @@ public interface RefundWorkflow {
     RefundResult run(RefundOrder order);
 
     /**
-     * Stores the order, or returns what is already stored. Sent as update-with-start; the update id is the order's signature, or
-     * its hash if unsigned.
+     * Stores the order, or returns what is already stored. Sent as update-with-start, with a new update id each time: for a
+     * known id Temporal returns its recorded result, although the database may have lost the refund since.
      *
      * @param order may differ from the order that started the run
-     * @param ticket a unique value that the result echoes; null for none
      */
     @UpdateMethod(name = "accept", description = "Stores the order, or answers what was stored before.")
-    AcceptResult accept(RefundOrder order, @Nullable String ticket);
+    AcceptResult accept(RefundOrder order);
 
     /**
      * Cancels the refund if no send has begun, with the same write as over HTTP. May be sent as update-with-start.
@@ -50,7 +49,6 @@ public interface RefundWorkflow {
      * @param state the refund's state; null unless it is stored
      * @param code the refusal's code; null unless refused
      * @param message null unless refused or in conflict
-     * @param ticket the ticket of the update that produced this result, which reveals a replayed result; null if it had none
      * @param refund the current status; null unless it was accepted, now or before
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -59,7 +57,6 @@ public interface RefundWorkflow {
             @Nullable String state,
             @Nullable String code,
             @Nullable String message,
-            @Nullable String ticket,
             @Nullable RefundView refund) {
 
         /** Stored by this request. */
@@ -74,9 +71,9 @@ public interface RefundWorkflow {
         /** See {@code code} for the reason. */
         public static final String REFUSED = "refused";
 
-        /** This result as a repeated request should see it. */
+        /** This result as a request should see it that did not cause it. */
         AcceptResult asRepeat() {
-            return new AcceptResult(ALREADY_ACCEPTED, state, code, message, ticket, refund);
+            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refund) : this;
         }
     }
 

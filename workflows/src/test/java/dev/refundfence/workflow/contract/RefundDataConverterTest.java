@@ -137,7 +137,6 @@ class RefundDataConverterTest {
                                 "ready",
                                 null,
                                 null,
-                                "t-1",
                                 new RefundView("ready", "send", 0, null, null)),
                         new RefundResult("succeeded", "re_1", null),
                         new RefundView("ready", null, 3, null, "re_1"),
