@@ -63,7 +63,10 @@ public final class OutflowCalls {
     public void lookUpDue(String provider) {
         ProviderGateway gateway = providers.get(provider);
         if (gateway.contract().terms().readsPayment()) {
-            lookUps.recheckDisputes(provider, gateway.account(), gateway.contract().timeLimits().polling().getLast());
+            lookUps.recheckDisputes(
+                    provider,
+                    gateway.account(),
+                    gateway.contract().timeLimits().polling().getLast());
         }
         List<Long> due;
         do {

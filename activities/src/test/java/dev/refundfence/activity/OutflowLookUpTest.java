@@ -6,15 +6,20 @@ import dev.refundfence.activity.DashboardProvider.Form;
 import dev.refundfence.activity.DashboardProvider.Refund;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.LookupPromise;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ReviewFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,14 +41,18 @@ class OutflowLookUpTest {
 
     private final List<Way> asked = new ArrayList<>();
     private List<Way> ways = DashboardProvider.CONTRACT.lookup().ways();
+    private ProviderContract.KeyPromise key = DashboardProvider.CONTRACT.key();
     private ProviderResult scripted;
     private Status sendsEndAs = Status.SUCCEEDED;
 
     private final DashboardProvider provider = new DashboardProvider("ways-" + NUMBER.incrementAndGet()) {
         @Override
         public ProviderContract contract() {
-            return CONTRACT.with(
-                    ways.isEmpty() ? LookupPromise.NONE : new LookupPromise(ways, Duration.ZERO, 1, Duration.ZERO, 1));
+            return CONTRACT.with(key)
+                    .with(
+                            ways.isEmpty()
+                                    ? LookupPromise.NONE
+                                    : new LookupPromise(ways, Duration.ZERO, 1, Duration.ZERO, 1));
         }
 
         @Override
@@ -264,6 +273,55 @@ class OutflowLookUpTest {
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
         assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void where_failed_refunds_are_executed_again_a_return_waits_for_an_unanswered_send() {
+        key = new ProviderContract.KeyPromise(
+                ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                32,
+                Duration.ofDays(365),
+                ProviderContract.Resend.EXECUTES_FAILED_AGAIN);
+        scripted = DashboardProvider.silence();
+        long job = books.accept(3_000);
+        books.turn(job);
+        scripted = null;
+        books.turn(job);
+        Refund ours = provider.refunds.getFirst();
+        ours.status = Status.FAILED;
+        books.tell(provider.event(ours, Form.FULL));
+
+        books.lookUp();
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        books.lookUp();
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_files_line_about_a_known_outflow_counts_under_a_payment_id_that_is_not_registered() {
+        Refund refund = byHand(1_000);
+
+        books.importLine(line(refund, "charge-" + provider.name, 3_000));
+
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
+    @Test
+    void a_file_changes_no_amount_that_two_operators_have_confirmed() {
+        Refund refund = byHand(1_000);
+        var desk = new ReviewFixture(store);
+        var outflow = Proposal.Details.ofOutflow(store.rows.outflow(refund.id).getId());
+        desk.apply(desk.proposal(provider.name, Resolution.CONFIRM_OUTFLOW, outflow));
+
+        books.importLine(line(refund, provider.name, 3_000));
+
+        assertThat(books.entries()).containsExactly("confirmed 1000");
+    }
+
+    private static ReportedRefund line(Refund refund, String paymentId, long minor) {
+        return new ReportedRefund(refund.id, List.of(paymentId), new Money(minor, "EUR"), Status.SUCCEEDED);
     }
 
     /** Our refund of 30.00 EUR succeeds and comes back, and a hint says so. */

@@ -47,6 +47,7 @@ record Move(Kind kind, String how, int which) {
         PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
         RESUME(70, 3, ""),
         OPERATOR_ASKS(15, 5, EUROS),
+        OPERATOR_REPLACES(15, 10, ""),
         APPROVE_REQUEST(75, 10, ""),
         REJECT_REQUEST(25, 5, ""),
         OPEN_PAGE(25, 6, ""),

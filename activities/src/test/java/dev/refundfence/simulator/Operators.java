@@ -41,7 +41,6 @@ final class Operators {
     private final Map<Request, Page> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
     private List<Request> onDesk;
-    private boolean paused;
 
     Operators(Truth truth, Desk desk, Shop shop, Judge judge, Consumer<Duration> timePasses) {
         this.timePasses = timePasses;
@@ -49,24 +48,6 @@ final class Operators {
         this.desk = desk;
         this.shop = shop;
         this.judge = judge;
-    }
-
-    boolean pause(Move move) {
-        if (paused) {
-            return false;
-        }
-        paused = true;
-        desk.setPause(true, move.how());
-        return truth.say("An operator pauses sends, and writes \"" + move.how() + "\" as the reason.");
-    }
-
-    boolean resume() {
-        if (!paused) {
-            return false;
-        }
-        paused = false;
-        desk.setPause(false, "over");
-        return truth.say("An operator resumes sends.");
     }
 
     boolean answerRequest(Move move, boolean approve) {
@@ -94,6 +75,21 @@ final class Operators {
         request.approved = approve;
         request.heard = approve ? request.heard : Heard.CANCELLED;
         return truth.say("An operator " + (approve ? "approves " : "rejects ") + request.key + ".");
+    }
+
+    boolean replace(Move move) {
+        Request failed = move.pick(onDesk());
+        if (failed == null
+                || failed.asker != Asker.SHOP
+                || !failed.heard.isUnpaid()
+                || findsDebtCovered(desk.open(failed))) {
+            return false;
+        }
+        Request request = shop.replace(failed);
+        if (request.acceptedAt > 0) {
+            answerRequest(request, true);
+        }
+        return true;
     }
 
     boolean openPage(Move move) {
@@ -253,7 +249,9 @@ final class Operators {
                 ? book(own, "")
                 : !transfersFor(request).isEmpty()
                         ? new Command(Verb.TRANSFER)
-                        : Objects.requireNonNullElse(request.heard == Heard.ACCEPTED ? alreadyPaid(page) : null, new Command(Verb.NOTHING_MOVED));
+                        : Objects.requireNonNullElse(
+                                request.heard == Heard.ACCEPTED ? alreadyPaid(page) : null,
+                                new Command(Verb.NOTHING_MOVED));
         Answer answer = submit(page, command, true);
         return answer instanceof Answer.TooEarly
                 || isTaken(

@@ -63,6 +63,7 @@ final class Play {
     private final Shop shop;
     private final Operators operators;
     private final Uploads uploads;
+    private final Pauses pauses;
 
     private String stallAt;
     private boolean stalled;
@@ -78,6 +79,7 @@ final class Play {
         stage.api.serve(provider);
         product = wiring.wire(stage, story, truth, this::replyArrives);
         desk = new Desk(product);
+        pauses = new Pauses(truth, desk);
         uploads = new Uploads(truth, desk);
         shop = new Shop(truth, product, judge);
         operators = new Operators(truth, desk, shop, judge, this::pass);
@@ -133,9 +135,10 @@ final class Play {
             case STALL -> planStall(move);
             case WAKE -> wake(move);
             case WAIT -> !truth.requests.isEmpty() && waitFor(move.how());
-            case PAUSE -> operators.pause(move);
-            case RESUME -> operators.resume();
+            case PAUSE -> pauses.pause(move);
+            case RESUME -> pauses.resume();
             case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
+            case OPERATOR_REPLACES -> operators.replace(move);
             case APPROVE_REQUEST -> operators.answerRequest(move, true);
             case REJECT_REQUEST -> operators.answerRequest(move, false);
             case OPEN_PAGE -> operators.openPage(move);
@@ -275,7 +278,7 @@ final class Play {
         stallAt = null;
         shop.register();
         provider.calmDown();
-        operators.resume();
+        pauses.resume();
         rest();
         if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
             pass(A_DAY);

@@ -40,7 +40,9 @@ final class Shop {
         if (!truth.requests(request -> request.debt == debt).isEmpty()) {
             listen();
         }
-        if (!truth.requests(request -> request.debt == debt && !request.heard.isUnpaid())
+        if (!truth.requests(request -> request.debt == debt
+                        && !request.heard.isUnpaid()
+                        && (request.asker == Asker.SHOP || request.heard == Heard.ACCEPTED))
                 .isEmpty()) {
             return false;
         }
@@ -63,6 +65,14 @@ final class Shop {
             truth.say("An operator" + asks);
         }
         return submit(request);
+    }
+
+    /** An operator asks for a new refund in place of one that has failed. The shop does not know, and may ask again too. */
+    Request replace(Request failed) {
+        Request request = truth.request(Asker.OPERATOR, failed.debt, failed.cents);
+        truth.fault("An operator asks for " + request.key + " in place of " + failed.key + ".");
+        submit(request);
+        return request;
     }
 
     /** Repeats each debt's last request under the same key, if it was refused and the debt is still open. */

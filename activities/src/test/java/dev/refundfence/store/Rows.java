@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jooq.Field;
 import org.jooq.Table;
@@ -214,6 +215,11 @@ public final class Rows {
 
     public void resumeSends() {
         execute("UPDATE provider_controls SET sends_paused = FALSE");
+    }
+
+    /** A fence of that row that was never given. */
+    public static Fence foreign(Fence fence) {
+        return new Fence(fence.jobId(), fence.attempt(), UUID.randomUUID());
     }
 
     public void execute(String statement) {

@@ -2,7 +2,6 @@ package dev.refundfence.store;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
@@ -82,13 +81,11 @@ public final class StoreFixture implements AutoCloseable {
     /** So long that a slow machine refuses no call. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
 
-    /** Ann, Bob and Cleo have both roles, and each may decide 50.00 EUR alone. */
-    public static final Staff STAFF = new Staff(
-            Map.of(
-                    "ann", Set.of(Staff.Role.values()),
-                    "bob", Set.of(Staff.Role.values()),
-                    "cleo", Set.of(Staff.Role.values())),
-            Map.of("EUR", 5_000L));
+    private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
+
+    /** Each may decide 50.00 EUR alone. */
+    public static final Staff STAFF =
+            new Staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -282,11 +279,17 @@ public final class StoreFixture implements AutoCloseable {
 
     /** A refund in review whose send was begun long ago and never answered. The look-up of its second claim found nothing. */
     public ExpectedVersion inReview() {
-        Fence sender = sending();
+        return inReview(payment());
+    }
+
+    public ExpectedVersion inReview(String paymentId) {
+        Fence sender = claimed(accepted(paymentId));
+        begin(sender, NextAction.SEND);
         rows.sendsWereBegun(sender.jobId(), "2 HOUR");
         Fence asker = takenOver(sender);
         begin(asker, NextAction.RECONCILE);
-        calls.store(new CallResult(rows.key(asker.jobId()), asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"), null));
+        calls.store(new CallResult(
+                rows.key(asker.jobId()), asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"), null));
         return toReview(asker);
     }
 
@@ -382,11 +385,6 @@ public final class StoreFixture implements AutoCloseable {
                 kind,
                 outcome,
                 new CallResult.Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
-    }
-
-    /** A fence of that row that was never given. */
-    public static Fence foreign(Fence fence) {
-        return new Fence(fence.jobId(), new Attempt(fence.attempt().number()), UUID.randomUUID());
     }
 
     @Override

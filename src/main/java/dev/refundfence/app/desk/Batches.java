@@ -225,7 +225,7 @@ final class Batches {
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
-                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN, ""))
+                .map(offer -> Choice.of(offer, "its amount", offer != Resolution.LOOK_UP_AGAIN))
                 .toList();
         return new Batch("/desk/many/decide", "Decide the selected", rows, choices, "");
     }

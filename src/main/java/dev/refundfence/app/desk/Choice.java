@@ -5,40 +5,40 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.Standing;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/**
- * A resolution in plain words: what it will do to the money and the books, and whether a second person must approve.
- *
- * @param obstacle why it is not possible now; empty if it is
- */
-record Choice(String word, String title, String money, String books, boolean needsApproval, String obstacle) {
+/** A resolution in plain words: what it will do to the money and the books, and whether a second person must approve. */
+record Choice(String word, String title, String money, String books, boolean needsApproval) {
 
     /** {@code amount}: as it is shown. */
-    static Choice of(Resolution resolution, String amount, boolean needsApproval, String obstacle) {
+    static Choice of(Resolution resolution, String amount, boolean needsApproval) {
         String word = resolution.word();
         return new Choice(
                 word,
                 Words.of("choice", word),
                 Words.of("money", word).replace("%s", amount),
                 Words.of("books", word).replace("%s", amount),
-                needsApproval,
-                obstacle);
+                needsApproval);
     }
 
     static List<Choice> offered(Standing standing, String amount) {
         return standing.offered().stream()
-                .map(choice -> of(choice.resolution(), amount, choice.needsApproval(), ""))
+                .map(choice -> of(choice.resolution(), amount, choice.needsApproval()))
                 .toList();
     }
 
-    static List<Choice> impossible(Standing standing, Reader reader) {
-        List<Choice> impossible = new ArrayList<>();
+    /** The titles of the choices that are not possible now, by the reason. */
+    static Map<String, List<String>> impossible(Standing standing, Reader reader) {
+        Map<String, List<String>> impossible = new LinkedHashMap<>();
         for (Standing.Choice choice : standing.choices()) {
             Refused obstacle = choice.obstacle();
             if (obstacle != null) {
                 String why = Words.refusal(ReviewService.problem(obstacle), reader);
-                impossible.add(of(choice.resolution(), "", choice.needsApproval(), why));
+                impossible
+                        .computeIfAbsent(why, any -> new ArrayList<>())
+                        .add(Words.of("choice", choice.resolution().word()));
             }
         }
         return impossible;

@@ -20,7 +20,7 @@ record Proposed(Resolved proposal, Choice choice, String effect, String outflow,
         Stream<PaymentBooks.Entry> known = Stream.concat(standing.outflows().stream(), standing.suspects().stream());
         return new Proposed(
                 proposal,
-                Choice.of(Resolution.of(proposal.resolution()), amount, true, ""),
+                Choice.of(Resolution.of(proposal.resolution()), amount, true),
                 Words.effect(proposal.effect(), reader),
                 known.filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                         .map(outflow -> Words.outflow(outflow, reader))

@@ -103,8 +103,22 @@ record Story(
         return standing.laterRefunds().stream().limit(MOST_LISTED).toList();
     }
 
-    public List<Standing.StoredCase> openCases() {
-        return standing.cases().stream().filter(stored -> !stored.accepted()).toList();
+    /** Whether an open case is the cause that the page names. */
+    public boolean waitsForCase() {
+        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isCause(stored));
+    }
+
+    /** The open cases besides that one. */
+    public List<Standing.StoredCase> furtherCases() {
+        return standing.cases().stream()
+                .filter(stored -> !stored.accepted() && !isCause(stored))
+                .toList();
+    }
+
+    private boolean isCause(Standing.StoredCase stored) {
+        return work != null
+                && proposal() == null
+                && work.reason().equals(stored.reason().word());
     }
 
     /** The state, as its badge shows it. */

@@ -73,6 +73,9 @@ final class Timeline {
                         decided.operator() + " " + decided.decision() + " the request",
                         decided.reason()));
         details.transitions().forEach(line::change);
+        for (Standing.StoredCase stored : standing.cases()) {
+            line.add(stored.since(), "warn", Words.of("cause", stored.reason().word()), null);
+        }
         if (background.handledAt() != null) {
             line.add(
                     background.handledAt(),

@@ -257,7 +257,7 @@ final class ReviewApiFixture implements AutoCloseable {
         return name;
     }
 
-    /** As {@link #inReview}, and a later look-up had no answer either, so that operators may close the refund. */
+    /** As {@link #inReview}, and a later look-up found nothing, so that operators may close the refund. */
     String lookedUp(long minor, String currency) {
         String key = inReview(minor, currency);
         sql.sql("UPDATE refund_jobs SET state = 'ready', review_reason = NULL, next_action = 'reconcile',"
@@ -287,6 +287,12 @@ final class ReviewApiFixture implements AutoCloseable {
                                         List.of("w/" + key),
                                         amount,
                                         ReportedRefund.Status.SUCCEEDED)));
+    }
+
+    /** The provider proves that it paid this refund as "pr-KEY", in TWD, and the refund is back in review. */
+    void paidInReview(String key, long minor) {
+        providerPaid(key, "pr-" + key, minor, true);
+        toReview(job(key), NextAction.RECONCILE);
     }
 
     /** Claims the refund, begins the call, and moves it to review without a reply. */

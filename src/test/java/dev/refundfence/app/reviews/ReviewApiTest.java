@@ -207,7 +207,7 @@ class ReviewApiTest {
     @Test
     void booking_of_a_small_proven_amount_needs_one_person_and_is_recorded_with_the_name() {
         String key = fixture.lookedUp(1000, "TWD");
-        fixture.providerPaid(key, "pr-" + key, 1000, false);
+        fixture.paidInReview(key, 1000);
 
         assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
 
@@ -233,7 +233,7 @@ class ReviewApiTest {
         String large = fixture.lookedUp(1001, "TWD");
         String other = fixture.lookedUp(1, "EUR");
         String unproven = fixture.lookedUp(10, "TWD");
-        fixture.providerPaid(large, "pr-" + large, 1001, false);
+        fixture.paidInReview(large, 1001);
 
         assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
@@ -267,7 +267,7 @@ class ReviewApiTest {
         String alone = fixture.lookedUp(5, "TWD");
         String both = fixture.lookedUp(5000, "TWD");
 
-        fixture.providerPaid(alone, "pr-" + alone, 5, false);
+        fixture.paidInReview(alone, 5);
         for (String key : List.of(alone, both)) {
             String seen = fixture.as("ann").version(key);
             assertThat(confirm("ann", key, seen).body())

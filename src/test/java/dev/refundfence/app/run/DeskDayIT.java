@@ -201,6 +201,7 @@ class DeskDayIT {
                 .type("Why you reject it", "Stripe names another refund")
                 .press("Reject");
         for (String key : List.of("return-20418", "return-20431")) {
+            scene.rightAmount(key);
             decide(bob.open(scene.page("decide", key)), "Ask the provider again", "Save");
             scene.shop.awaitState(key, "succeeded");
         }

@@ -235,6 +235,6 @@ class DeskFindIT {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("+08:00," + operator.name() + ",unwedge,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",");
+                .endsWith("+08:00," + operator.name() + ",unwedge,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",,");
     }
 }

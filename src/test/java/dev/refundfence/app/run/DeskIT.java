@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.SelectOption;
 import dev.refundfence.refund.Money;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;
@@ -78,6 +79,7 @@ class DeskIT {
                         .press("Reject")
                         .text())
                 .contains("The decision is rejected", "which was rejected");
+        scene.rightAmount("desk-paid");
         decide(bob.follow("Decide"), "Ask the provider again", SAVE);
         scene.shop.awaitState("desk-paid", "succeeded");
         assertThat(scene.shop.booked("desk-paid")).isEqualTo("1500, reserved 0");
@@ -193,6 +195,36 @@ class DeskIT {
     }
 
     @Test
+    void other_money_pays_a_refund_and_its_return_is_a_case_of_the_payment() {
+        scene.refundedByHand("return-40212", AMOUNT);
+        assertThat(ann.open(scene.page("refund", "return-40212"))
+                        .assertAccessible()
+                        .picture("suspect")
+                        .text())
+                .contains("the customer may have this money already", "€15.00 Confirmed");
+
+        ann.follow("Decide").choose("Other money has paid it");
+        ann.page.getByLabel("Which money").selectOption(new SelectOption().setIndex(1));
+        decide(ann.assertAccessible(), "Other money has paid it", SAVE);
+        assertThat(bob.open(scene.page("refund", "return-40212"))
+                        .press("Approve: close €15.00")
+                        .text())
+                .contains("other money from the same payment has paid it");
+        assertThat(scene.moved("return-40212")).containsExactly(1500L);
+
+        scene.stripe.setStatus(DeskScene.atStripe("return-40212"), "failed");
+        scene.tell("return-40212", "");
+        scene.shop.await(
+                "a case", "return-40212", () -> ann.open("/desk").text().contains("but not paid"));
+        assertThat(ann.follow("return-40212")
+                        .follow("Clear it up")
+                        .assertAccessible()
+                        .picture("payment")
+                        .text())
+                .contains("Booked as paid, but not paid: €15.00", "Does not count");
+    }
+
+    @Test
     void a_paused_provider_is_an_alert_and_its_refunds_say_why_they_wait() {
         try {
             bob.open("/desk")
@@ -254,6 +286,7 @@ class DeskIT {
                 .contains("Your session had ended, so nothing was saved");
         assertThat(scene.shop.state("desk-ended")).isEqualTo("manual_review");
 
+        scene.rightAmount("desk-ended");
         assertThat(decide(bob.enter(scene.stack.operators().second()), "Ask the provider again", SAVE))
                 .contains("Your decision is applied");
         scene.shop.awaitState("desk-ended", "succeeded");

@@ -279,12 +279,12 @@ class DeskScaleIT {
     void export_that_fails_midway_does_not_look_complete() throws Exception {
         try (InputStream file = CLIENT.send(request("/desk/find.csv").build(), BodyHandlers.ofInputStream())
                 .body()) {
-            sql.execute("RENAME TABLE outflows TO gone");
+            sql.execute("RENAME TABLE provider_observations TO gone");
             try {
                 assertThatThrownBy(() -> file.transferTo(OutputStream.nullOutputStream()))
                         .isInstanceOf(IOException.class);
             } finally {
-                sql.execute("RENAME TABLE gone TO outflows");
+                sql.execute("RENAME TABLE gone TO provider_observations");
             }
         }
     }

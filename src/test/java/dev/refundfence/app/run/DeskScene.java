@@ -66,10 +66,35 @@ final class DeskScene implements AutoCloseable {
                 .isEqualTo(new Acceptance.Accepted());
     }
 
-    /** Paid as ordered, but the answer names one minor unit more. */
+    /** Paid as ordered, but Stripe names one minor unit more until {@link #rightAmount}. */
     void wrongAmount(String key, Money amount, String reason) {
-        stripe.injectFaults(atStripe(key), StandInStripe.Fault.WRONG_AMOUNT);
+        stripe.overstate(atStripe(key), 1);
         ask(key, amount, reason);
+        // The look-up of the outflow changes the version that a decision names.
+        shop.await(
+                "a review after the last look-up",
+                key,
+                () -> sql().sql("SELECT COUNT(*) FROM refund_jobs j JOIN outflows o ON o.job_id = j.id"
+                                + " WHERE j.scope = ? AND j.operation_key = ? AND j.state = 'manual_review'"
+                                + " AND o.state = 'confirmed' AND o.next_look_up_at IS NULL")
+                        .params(scope, key)
+                        .query(Boolean.class)
+                        .single());
+    }
+
+    void rightAmount(String key) {
+        stripe.overstate(atStripe(key), 0);
+    }
+
+    /** Stopped before its send, because the same amount was refunded in Stripe's dashboard meanwhile. */
+    void refundedByHand(String key, Money amount) {
+        shop.allowSendsTo("stripe", false);
+        try {
+            ask(key, amount, "Never arrived");
+            stripe.refundByHand(atStripe(key), amount.minor());
+        } finally {
+            shop.allowSendsTo("stripe", true);
+        }
         shop.awaitState(key, "manual_review");
     }
 

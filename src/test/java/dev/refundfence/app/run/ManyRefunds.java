@@ -65,7 +65,9 @@ final class ManyRefunds {
             FROM (SELECT 'ann' AS who, 'propose_resolution' AS did UNION SELECT 'bob', 'approve_resolution') steps,
                 (SELECT scope, operation_key, amount_minor, currency, created_at @jobs AND id % 100 = 50) reviewed""");
 
-    // File n has the ledger's bookings of n days ago. It lacks one refund in 500, and has another amount for one.
+    // File n has the ledger's bookings of n days ago. It lacks one refund in 500. One in 100 has another amount, so
+    // that
+    // every day has one at the daily size too.
     private static final List<String> FILES = List.of("""
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
                 period_until, brought_by, brought_at, progress_at, stored_at, compared_at)
@@ -76,7 +78,7 @@ final class ManyRefunds {
             INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry, status, amount_minor,
                 currency, may_be_converted, at)
             SELECT DATEDIFF(@now, booked_at), job_id, reference, '', '', 'succeeded',
-                amount_minor + (job_id % 500 = 21), currency, FALSE, booked_at
+                amount_minor + (job_id % 100 = 21), currency, FALSE, booked_at
             FROM outflows WHERE booked_at >= DATE(@now) - INTERVAL 40 DAY AND booked_at < DATE(@now)
                 AND job_id % 4 <> 0 AND job_id % 500 <> 22""");
 

@@ -126,7 +126,11 @@ class MoneyBetweenKeysIT {
         });
         try {
             payment.ask("pausedas", 3_000);
-            SHOP.await("a refused send", "pausedas", () -> !SHOP.attempts("pausedas").isEmpty() && SHOP.stateAndReason("pausedas").startsWith("ready"));
+            SHOP.await(
+                    "a refused send",
+                    "pausedas",
+                    () -> !SHOP.attempts("pausedas").isEmpty()
+                            && SHOP.stateAndReason("pausedas").startsWith("ready"));
         } finally {
             setPauseReason("the test says so");
             SHOP.allowSendsTo("stripe", true);

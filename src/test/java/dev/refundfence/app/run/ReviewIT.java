@@ -45,12 +45,8 @@ class ReviewIT {
     @Test
     void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws TimeoutException {
         shop.capture("pay-1", 1500, "TWD");
-        shop.ledger()
-                .inject(
-                        "odd-1",
-                        "webhook_never",
-                        "wrong_amount by_minor=-500",
-                        "wrong_amount on=look_up by_minor=-500");
+        // Hidden, so that no look-up corrects the reply.
+        shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500", "hide");
         shop.refunds().request(RefundOrder.of(SCOPE, "odd-1", "pay-1", 1500, "TWD"));
         shop.awaitState("odd-1", "manual_review");
 
@@ -80,7 +76,11 @@ class ReviewIT {
                 .contains("waits for another person");
         String asked = refunds("review", "approve", "odd-1");
         String proposal = asked.replaceFirst("(?s).*--proposal (\\d+).*", "$1");
-        assertThat(asked).contains("ticket 7", "--effect 'book 15.00 TWD' -- odd-1", "exit " + ExitStatus.USAGE);
+        assertThat(asked)
+                .contains(
+                        "ticket 7",
+                        "--effect 'book 15.00 TWD' --scope=" + SCOPE + " -- odd-1",
+                        "exit " + ExitStatus.USAGE);
         assertThat(refunds("review", "approve", "--proposal", proposal, "--effect", "book 15.00 TWD", "--", "odd-1"))
                 .contains("own_resolution", "exit " + ExitStatus.WRONG);
         assertThat(shop.state("odd-1")).isEqualTo("manual_review");

@@ -85,6 +85,7 @@ public final class StandInStripe implements AutoCloseable {
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, String> disputes = new HashMap<>();
     private final Map<String, Long> released = new HashMap<>();
+    private final Map<String, Long> overstated = new HashMap<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
 
     public StandInStripe() throws IOException {
@@ -120,6 +121,11 @@ public final class StandInStripe implements AutoCloseable {
     /** This payment's refunds are shown in another currency than the payment. */
     public synchronized void refundIn(String payment, String currency) {
         refundCurrencies.put(payment, currency);
+    }
+
+    /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
+    public synchronized void overstate(String payment, long more) {
+        overstated.put(payment, more);
     }
 
     /** Gives the whole payment a dispute in this status, without an event. It can still be refunded here. */
@@ -357,7 +363,7 @@ public final class StandInStripe implements AutoCloseable {
             %s"status":"%s"}\
             """.formatted(
                         refund.id(),
-                        refund.amount(),
+                        refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
                         refundCurrencies.getOrDefault(
                                 refund.payment(), payments.get(refund.payment()).currency()),
                         refund.payment(),

@@ -96,7 +96,9 @@ public record OutflowStatus(
         // A bank transfer that comes back can make a succeeded refund pending again, and fail it weeks later.
         boolean agrees = says == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven == Status.SUCCEEDED);
+                : state == State.CONFIRMED
+                        && says != Status.UNKNOWN
+                        && !(says == Status.PENDING && proven == Status.SUCCEEDED);
         if (agrees) {
             return this;
         }
@@ -180,7 +182,8 @@ public record OutflowStatus(
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        boolean changesNoSum = state == State.CONFIRMED && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING);
+        boolean changesNoSum =
+                state == State.CONFIRMED && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING);
         return with(changesNoSum ? null : doubt.forPeople());
     }
 

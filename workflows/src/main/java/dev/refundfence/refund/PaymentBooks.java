@@ -22,6 +22,7 @@ public final class PaymentBooks {
     /**
      * A refund, which says what became of an order.
      *
+     * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
@@ -33,6 +34,7 @@ public final class PaymentBooks {
             long amountMinor,
             Instant acceptedAt,
             RefundState state,
+            boolean byOperator,
             boolean sent,
             boolean refused,
             boolean endedUnpaid,
@@ -67,7 +69,7 @@ public final class PaymentBooks {
      * @param refunded the outflows that its succeeded refunds were booked as
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
-     * @param irregular how many outflows count and are not plain
+     * @param irregular how many outflows count and are not plain, or may cease to be when another refund fails
      */
     public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
 
@@ -137,7 +139,7 @@ public final class PaymentBooks {
 
     /**
      * No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment.
-     * Unexplained money counts only as far as no outside refund or dispute has been confirmed since.
+     * Unexplained money that operators have confirmed counts less the later outflows that may explain it.
      */
     public long counted(Outflow outflow) {
         Money amount = outflow.amount();
@@ -149,13 +151,12 @@ public final class PaymentBooks {
         if (outflow.kind() != Kind.UNEXPLAINED || !outflow.isConfirmed() || since == null) {
             return minor;
         }
-        return Math.max(
-                0,
-                minor
-                        - sum(other -> (other.kind() == Kind.REFUND || other.kind() == Kind.DISPUTE)
-                                && other.isConfirmed()
-                                && (other.pays() == null || other.assigned())
-                                && !isBefore(other.countedAt(), since)));
+        // An amount comes from the provider's total of refunds, which includes no dispute.
+        long explained = sum(other -> (other.kind() == Kind.REFUND || (other.kind() == Kind.DISPUTE && amount == null))
+                && (other.isConfirmed() || other.status().proven() != null)
+                && (other.pays() == null || other.assigned())
+                && (other.countedAt() == null ? other.id() > outflow.id() : !isBefore(other.countedAt(), since)));
+        return Math.max(0, minor - explained);
     }
 
     /** Whether it is the only outflow of a refund that we sent, and whose caller never heard that it failed. */
@@ -166,7 +167,23 @@ public final class PaymentBooks {
                 && !outflow.assigned()
                 && (refund.sent() || refund.state() == RefundState.SUCCEEDED)
                 && !refund.endedUnpaid()
+                && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
+    }
+
+    /** Whether an operator may have asked for it in place of a failed refund, for which the caller may ask again too. */
+    private boolean mayReplaceAnother(Refund refund) {
+        return refund.byOperator()
+                && refunds.values().stream()
+                        .anyMatch(earlier -> earlier.id() < refund.id()
+                                && !earlier.byOperator()
+                                && earlier.endedUnpaid()
+                                && earlier.state() != RefundState.CANCELLED);
+    }
+
+    private boolean isByOperator(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null && refund.byOperator();
     }
 
     /** Whether one of our refunds accounts for it, so that callers need not hear of it by itself. */
@@ -206,7 +223,9 @@ public final class PaymentBooks {
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
         long taken = taken(Outflow::counts);
         return new Sums(reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int)
-                irregular().count());
+                outflows.stream()
+                        .filter(outflow -> outflow.counts() && (!isPlain(outflow) || isByOperator(outflow)))
+                        .count());
     }
 
     private long taken(Predicate<Outflow> which) {
@@ -252,6 +271,17 @@ public final class PaymentBooks {
                 .toList();
     }
 
+    /**
+     * The same before a transfer for this refund, without that transfer. It also waits for a hint that counts as nothing, because no
+     * read of the payment precedes it.
+     */
+    public List<Outflow> awaitedByTransfer(Refund refund) {
+        return irregular()
+                .filter(outflow -> !outflow.isConfirmed())
+                .filter(outflow -> outflow.kind() != Kind.TRANSFER || !Objects.equals(outflow.pays(), refund.id()))
+                .toList();
+    }
+
     /** The confirmed outflows that may have paid this refund's debt, so that a person must look before it is sent. */
     public List<Outflow> suspectsOfSend(Refund refund) {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
@@ -292,8 +322,6 @@ public final class PaymentBooks {
                 .distinct()
                 .toList();
     }
-
-
 
     /** All that a person must decide, except refunds in review. */
     public List<Case> cases() {

@@ -49,14 +49,16 @@ public record RefundFacts(
     /** Whether a look-up began at this time or later. */
     public boolean isLookedUpSince(Instant time) {
         return calls.stream()
-                .anyMatch(call ->
-                        call.kind() == NextAction.RECONCILE && call.calledAt() != null && !call.begun().isBefore(time));
+                .anyMatch(call -> call.kind() == NextAction.RECONCILE
+                        && call.calledAt() != null
+                        && !call.begun().isBefore(time));
     }
 
     /** Whether a look-up that began at this time or later has got an answer. */
     public boolean isAnsweredSince(Instant time) {
         return calls.stream()
-                .filter(call -> call.kind() == NextAction.RECONCILE && !call.begun().isBefore(time))
+                .filter(call ->
+                        call.kind() == NextAction.RECONCILE && !call.begun().isBefore(time))
                 .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
     }
 

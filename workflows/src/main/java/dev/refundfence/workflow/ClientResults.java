@@ -24,13 +24,11 @@ final class ClientResults {
             case AcceptAnswer.Accepted a ->
                 new AcceptResult(AcceptResult.ACCEPTED, state(a.refund()), null, null, view(a.refund()));
             case AcceptAnswer.AlreadyAccepted a ->
-                new AcceptResult(
-                        AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, view(a.refund()));
+                new AcceptResult(AcceptResult.ALREADY_ACCEPTED, state(a.refund()), null, null, view(a.refund()));
             case AcceptAnswer.Refused r ->
                 new AcceptResult(
                         AcceptResult.REFUSED, stateOf(r.code()), r.code().word(), r.message(), null);
-            case AcceptAnswer.Conflict c ->
-                new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), null);
+            case AcceptAnswer.Conflict c -> new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, message(c), null);
         };
     }
 

@@ -1,6 +1,5 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.refund.OperatorText;
 import static dev.refundfence.workflow.RefundSteps.call;
 import static dev.refundfence.workflow.RefundSteps.gate;
 import static dev.refundfence.workflow.RefundSteps.ordinary;
@@ -10,6 +9,7 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;

@@ -94,6 +94,15 @@ class OutflowStatusTest {
     }
 
     @Test
+    void a_hint_that_a_proven_success_is_pending_again_is_looked_up_but_is_never_a_case() {
+        OutflowStatus doubted = PAID.hinted(PENDING, false, true, START);
+
+        assertThat(doubted.needsLookUp()).isTrue();
+        assertThat(doubted.shown(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
+        assertThat(doubted.unanswered(CONTRACT, NEXT_DAY)).isEqualTo(PAID);
+    }
+
+    @Test
     void a_hint_of_a_failure_is_kept_for_a_success_that_arrives_after_it() {
         OutflowStatus early = NONE.hinted(FAILED, false, true, START);
         assertThat(early.needsLookUp()).isFalse();

@@ -141,7 +141,7 @@ enum PolicyRow {
             """),
     NOT_SENT_DISPUTE_LOST(
             "NotSent",
-            "a dispute was lost since the refund was accepted, and no send is open",
+            "a dispute was lost since the refund was accepted, and no send is open or all were declined",
             "fail dispute_lost",
             """
             at once | send 0 not_sent, claim-send 1 | lost | usual | 2 | fail dispute_lost

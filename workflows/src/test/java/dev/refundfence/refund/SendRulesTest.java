@@ -122,8 +122,19 @@ class SendRulesTest {
                 new Money(100, "EUR"),
                 List.of(
                         new PaymentBooks.Refund(
-                                REFUND, "this", 30, ACCEPTED, RefundState.RUNNING, false, false, false, false, null),
-                        new PaymentBooks.Refund(OTHER, "other", 30, BEFORE, other, true, false, unpaid, false, null)),
+                                REFUND,
+                                "this",
+                                30,
+                                ACCEPTED,
+                                RefundState.RUNNING,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                null),
+                        new PaymentBooks.Refund(
+                                OTHER, "other", 30, BEFORE, other, false, true, false, unpaid, false, null)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))

@@ -1,21 +1,17 @@
 package dev.refundfence.workflow;
 
-import io.temporal.client.WorkflowStub;
-import java.util.List;
-import static dev.refundfence.workflow.ActivityResults.unclaimed;
-import static dev.refundfence.workflow.ActivityResults.due;
-import dev.refundfence.refund.ClaimAnswer.Result;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.accepted;
 import static dev.refundfence.workflow.ActivityResults.conflict;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.inReview;
 import static dev.refundfence.workflow.ActivityResults.refused;
+import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.RefundOrder;
@@ -23,13 +19,17 @@ import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The results that an order service gets, through its own client with Temporal's default converter. */
 @Tag("service")

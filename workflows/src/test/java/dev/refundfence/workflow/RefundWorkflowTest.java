@@ -1,14 +1,12 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.ActivityResults.cancelled;
-import static dev.refundfence.workflow.ActivityResults.inReview;
-import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Hold;
 import static dev.refundfence.workflow.ActivityResults.DAY;
 import static dev.refundfence.workflow.ActivityResults.applied;
+import static dev.refundfence.workflow.ActivityResults.cancelled;
 import static dev.refundfence.workflow.ActivityResults.claimed;
 import static dev.refundfence.workflow.ActivityResults.databaseDown;
 import static dev.refundfence.workflow.ActivityResults.due;
+import static dev.refundfence.workflow.ActivityResults.inReview;
 import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.returned;
 import static dev.refundfence.workflow.ActivityResults.running;
@@ -22,7 +20,9 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.api.history.v1.HistoryEvent;

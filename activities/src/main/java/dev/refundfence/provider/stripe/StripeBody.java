@@ -121,8 +121,8 @@ final class StripeBody {
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
-        // The total may include the released rest. If it does not, the hint is too low, and the read corrects it.
-        long total = refunded >= uncaptured() ? refunded - uncaptured() : refunded;
+        // After a partial capture the total may or may not include the released rest, so only the read can tell.
+        long total = uncaptured() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
 

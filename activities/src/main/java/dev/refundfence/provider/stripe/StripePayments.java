@@ -147,7 +147,8 @@ final class StripePayments {
             listDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
-        boolean known = (refunded == 0 && knownRefundedMinor <= 0) || (total != null && total.minor() == knownRefundedMinor);
+        boolean known =
+                (refunded == 0 && knownRefundedMinor <= 0) || (total != null && total.minor() == knownRefundedMinor);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()

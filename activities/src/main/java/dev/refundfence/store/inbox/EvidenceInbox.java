@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderContract;
@@ -42,7 +43,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -119,7 +119,7 @@ public final class EvidenceInbox {
         return store(source.origin(Outflow.Source.EVENT), dedupKey(source, event.id()), event);
     }
 
-    /** Stores a line of a settlement file, as a hint. What an earlier file has said is not stored again, but is looked up again. */
+    /** Stores a line of a settlement file, as a hint. One that an earlier file had is only looked up again. */
     public InboxAnswer store(EvidenceSource source, SettlementLine line) {
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
         InboxAnswer answer = store(origin, dedupKey(source, line), line.event());
@@ -128,7 +128,8 @@ public final class EvidenceInbox {
             transactions.write(sql -> {
                 Long jobId = find(sql, origin, line.event().about());
                 LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
-                return EvidenceRule.count(sql, refund, line.reported(), origin, line.reported().outcome());
+                return EvidenceRule.count(
+                        sql, refund, line.reported(), origin, line.reported().outcome());
             });
         }
         return answer;
@@ -197,7 +198,7 @@ public final class EvidenceInbox {
 
     /**
      * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already, and
-     * those of our open refunds, whose claims find them. Idempotent, also after a {@link CommitUnknownException}.
+     * those that an open refund has reserved, whose claims find them. Idempotent, also after a {@link CommitUnknownException}.
      */
     public void storeListed(String provider, String account, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
@@ -212,14 +213,15 @@ public final class EvidenceInbox {
 
     // Two statements for all, because each of a payment's concurrent refunds lists all the others.
     private static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
-        Set<String> openKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
+        Map<String, Money> reserved = sql.select(
+                        REFUND_JOBS.PROVIDER_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.CURRENCY)
                 .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
                 .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
                         .flatMap(event -> Stream.ofNullable(event.about().providerKey()))
                         .toList()))
                 .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
-                .fetchSet(REFUND_JOBS.PROVIDER_KEY);
+                .fetchMap(REFUND_JOBS.PROVIDER_KEY, row -> new Money(row.value2(), row.value3()));
         Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
                 .from(OUTFLOWS)
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
@@ -228,7 +230,10 @@ public final class EvidenceInbox {
                         .toList()))
                 .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
         return listed.stream()
-                .filter(event -> !openKeys.contains(event.about().providerKey()))
+                .filter(event -> event.reply().amount() == null
+                        || !event.reply()
+                                .amount()
+                                .equals(reserved.get(event.about().providerKey())))
                 .filter(event -> event.refund() == null
                         || !event.refund()
                                 .status()

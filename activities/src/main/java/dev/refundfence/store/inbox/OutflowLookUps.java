@@ -110,6 +110,7 @@ public final class OutflowLookUps {
         var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
         for (PaymentsRecord payment : payments) {
             transactions.write(sql -> {
+                // A total of zero counts as nothing, and is always read.
                 Outflows.hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
                 return true;
             });
@@ -190,6 +191,16 @@ public final class OutflowLookUps {
             var source = EvidenceInbox.source(origin, "outflow/" + UUID.randomUUID(), refund != null);
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, source, shown);
+                if (told.status() == ReportedRefund.Status.FAILED
+                        && contract.terms().readsPayment()) {
+                    // Somebody may now pay it another way, so find out first whether it failed because of other money.
+                    var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
+                    Outflows.hint(
+                            sql,
+                            origin,
+                            refund.payment(),
+                            Objects.requireNonNullElse(shown.reply().hint(), unknown));
+                }
                 return Optional.of(Jobs.key(refund.row));
             }
             // Nothing is kept about other payments' refunds beyond their first report.

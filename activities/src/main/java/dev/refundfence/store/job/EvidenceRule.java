@@ -17,6 +17,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -191,6 +192,11 @@ public final class EvidenceRule {
     /** Whether the observation can affect the outcome of an open refund. */
     private static boolean matters(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
+        // Another claim would only end in the same review.
+        if (outcome instanceof ProviderOutcome.Mismatch
+                && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
+            return false;
+        }
         return !refund.state().isClosed()
                 && (outcome.equals(ProviderEvent.CHANGED)
                         || !observation.verified()

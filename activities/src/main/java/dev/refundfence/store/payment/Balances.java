@@ -43,6 +43,7 @@ public final class Balances {
             REFUND_JOBS.CURRENCY,
             REFUND_JOBS.CREATED_AT,
             REFUND_JOBS.CLOSED_AT,
+            REFUND_JOBS.REQUESTED_BY,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
             REFUND_JOBS.REFUSED,
@@ -250,6 +251,7 @@ public final class Balances {
                 row.getAmountMinor(),
                 row.getCreatedAt(),
                 state,
+                row.getRequestedBy() != null,
                 row.getFirstSentAt() != null,
                 row.getRefused(),
                 row.getEndedUnpaid(),
@@ -258,7 +260,8 @@ public final class Balances {
                         ? new PaymentBooks.Booking(
                                 row.getProviderRefundId(),
                                 Objects.requireNonNullElse(
-                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())), row.getClosedAt())
+                                        moved(row), new Money(row.getAmountMinor(), row.getCurrency())),
+                                row.getClosedAt())
                         : null);
     }
 }

@@ -113,7 +113,18 @@ public final class Disputes {
                 : deciding.getDisputeId();
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
-        if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
+        // A win may be what became of unexplained money.
+        boolean decides = is(deciding, Status.LOST)
+                || (is(deciding, Status.WON)
+                        && sql.fetchExists(
+                                OUTFLOWS,
+                                Outflows.is(
+                                        payment.getProvider(),
+                                        payment.getProviderAccount(),
+                                        Outflow.Kind.UNEXPLAINED,
+                                        payment.getProviderPaymentId()),
+                                OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word())));
+        if (!decides && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return;
         }
         var origin = new Origin(

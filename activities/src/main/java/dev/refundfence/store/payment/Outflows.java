@@ -168,7 +168,7 @@ public final class Outflows {
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
             PaymentBooks books = Balances.books(sql, payment);
-            // A lower total may be old, or hide a return.
+            // A lower total may hide a return, and zero may be a refund that was taken for a released rest.
             if (total.minor() > 0 && total.minor() == books.refundedAtProvider()) {
                 return;
             }

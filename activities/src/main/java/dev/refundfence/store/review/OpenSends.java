@@ -71,7 +71,8 @@ record OpenSends(Situation situation, ProviderContract contract) {
                     "the database changed servers and may have lost a send: once it is resumed with --new-database, use"
                             + " look_up_again first");
         }
-        boolean unasked = contract.lookup().findsWithoutId() && !situation.history().isAccountGone()
+        boolean unasked = contract.lookup().findsWithoutId()
+                && !situation.history().isAccountGone()
                 && facts().lastUnansweredSendAt()
                         .filter(sent -> !facts().isLookedUpSince(arrivesBy(sent)))
                         .isPresent();

@@ -113,7 +113,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case SEND_AGAIN ->
                 first(
                         () -> unpaid(situation.books().paying(situation.refund())),
-                        () -> suspects(situation.books().suspectsOfSend(situation.refund()), List.of()),
+                        () -> suspects(
+                                situation.books().suspectsOfSend(situation.refund()),
+                                situation.books().laterRefunds(situation.refund()).stream()
+                                        .filter(PaymentBooks.Refund::byOperator)
+                                        .toList()),
                         () -> sends().beforeResend());
             // A transfer that two operators have confirmed is a fact, whatever has happened since.
             case PAID_ANOTHER_WAY ->
@@ -156,8 +160,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                     Obstacle.PAYMENT_DISPUTED,
                     "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
         }
-        List<Outflow> awaited = situation.books().awaited().stream()
-.filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow)).toList();
+        List<Outflow> awaited = situation.books().awaitedByTransfer(situation.refund());
         return awaited.isEmpty()
                 ? suspects(
                         situation.books().suspectsOfTransfer(situation.refund()),
@@ -186,7 +189,10 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
             case CONFIRM_NOTHING_MOVED ->
-                !isInReview() || !staff.mayDecideAlone(situation.ordered()) || isPayingWithoutId() || sends().isProviderSilent();
+                !isInReview()
+                        || !staff.mayDecideAlone(situation.ordered())
+                        || isPayingWithoutId()
+                        || sends().isProviderSilent();
             case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
             default -> true;
         };

@@ -52,7 +52,14 @@ record Situation(
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
-        return new Situation(sql, payment, Disputes.isDisputed(sql, payment), Balances.books(sql, payment), Cases.of(sql, payment), job, newest);
+        return new Situation(
+                sql,
+                payment,
+                Disputes.isDisputed(sql, payment),
+                Balances.books(sql, payment),
+                Cases.of(sql, payment),
+                job,
+                newest);
     }
 
     /** The same, after this transaction has changed something. */

@@ -180,6 +180,9 @@ class LedgerGatewayTest {
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_ANSWER);
         assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
+        assertThat(contract.lookup().ways())
+                .as("outflows without our key are found by their id")
+                .contains(Way.PROVIDER_ID);
         assertThat(contract.lookup().notFoundTimes()).isEqualTo(1);
         assertThat(contract.lookup().visibilityDelay()).isZero();
         assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isEqualTo(Duration.ofSeconds(6));

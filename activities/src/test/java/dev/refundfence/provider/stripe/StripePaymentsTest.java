@@ -39,6 +39,17 @@ class StripePaymentsTest {
     }
 
     @Test
+    void a_total_of_zero_is_listed_only_if_our_books_have_refunds() {
+        String intent = intent(9000, 0, false);
+
+        assertThat(read(1500, intent, page(false, StripeOrders.failed("declined")))
+                        .refunds())
+                .map(event -> event.refund().status())
+                .containsExactly(Status.FAILED);
+        assertThat(read(0, intent).refunds()).isEmpty();
+    }
+
+    @Test
     void of_a_payment_in_another_currency_only_the_amount_is_read() {
         assertThat(shown(read(0, intent(9000, 500, true).replace("eur", "isk"))).captured())
                 .isEqualTo(new Money(90, "ISK"));

@@ -132,11 +132,11 @@ class StripeWebhooksTest {
         "charge.refunded, 9000, 500, 500",
         "charge.updated, 9000, 500, 500",
         "charge.captured, 25000, 16000, 0",
-        "charge.refunded, 25000, 16500, 500",
-        "charge.refunded, 25000, 500, 500",
+        "charge.refunded, 25000, 16500, 0",
+        "charge.refunded, 25000, 500, 0",
         "charge.captured, 25000, 0,"
     })
-    void a_charge_hints_at_its_refunded_total_without_the_released_rest(
+    void a_charge_hints_at_its_refunded_total_unless_that_may_include_a_released_rest(
             String type, long authorised, long refunded, Long total) {
         assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
                 .isEqualTo(

@@ -15,6 +15,7 @@ import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Observation;
 import org.junit.jupiter.api.AfterAll;
@@ -75,7 +76,7 @@ class CallResultTest {
     void call_result_whose_row_number_means_another_refund_after_a_restore_goes_by_its_key() {
         Fence other = store.sending();
         long restored = store.accepted();
-        assertThat(store.calls.store(success(store.rows.key(restored), StoreFixture.foreign(other))))
+        assertThat(store.calls.store(success(store.rows.key(restored), Rows.foreign(other))))
                 .isEqualTo(FencedCalls.Stored.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getOutcome()).isNull();
@@ -87,15 +88,14 @@ class CallResultTest {
     void call_result_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
         Fence other = store.sending();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
-        assertThat(store.calls.store(success(lost, StoreFixture.foreign(other))))
-                .isEqualTo(FencedCalls.Stored.NO_REFUND);
+        assertThat(store.calls.store(success(lost, Rows.foreign(other)))).isEqualTo(FencedCalls.Stored.NO_REFUND);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }
 
     @Test
     void call_results_of_two_claims_with_the_same_attempt_are_both_kept() {
         Fence fence = store.sending();
-        store.answered(StoreFixture.foreign(fence), SEND, new NotSent("rate_limited"));
+        store.answered(Rows.foreign(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
     }

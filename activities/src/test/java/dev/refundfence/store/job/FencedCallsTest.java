@@ -25,6 +25,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.AnswerWord;
+import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.DatabaseClock;
@@ -98,8 +99,7 @@ class FencedCallsTest {
     @Test
     void claim_id_that_was_never_given_begins_nothing() {
         Fence fence = store.held();
-        assertThat(store.begin(StoreFixture.foreign(fence), NextAction.SEND))
-                .isEqualTo(new Refused(StopReason.SUPERSEDED));
+        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new Refused(StopReason.SUPERSEDED));
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.race.RaceMeeting;
 import java.time.Duration;
@@ -98,7 +99,7 @@ class FencedWritesTest {
     @EnumSource(Write.class)
     void claim_of_the_same_number_and_another_id_changes_no_row(Write write) {
         Fence fence = store.held();
-        assertThat(write.by(StoreFixture.foreign(fence))).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(write.by(Rows.foreign(fence))).isEqualTo(WriteAnswer.SUPERSEDED);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
     }
 

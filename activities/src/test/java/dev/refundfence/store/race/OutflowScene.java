@@ -98,7 +98,9 @@ final class OutflowScene {
             case RELEASE_PROPOSED -> {
                 send();
                 store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
-                store.toReview(store.takenOver(holder));
+                Fence asker = store.takenOver(holder);
+                store.begin(asker, NextAction.RECONCILE);
+                store.toReview(asker);
                 // In bulk, even a small amount needs a second operator.
                 propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.Manner.IN_BULK);
             }

@@ -10,8 +10,12 @@ import static dev.refundfence.store.review.Resolution.RECORD_TRANSFER;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;
@@ -46,10 +50,15 @@ class ChoicesTest {
         confirm_nothing_moved:TOO_EARLY paid_another_way:TOO_EARLY
         not looked up     | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
         confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
+        look-up not begun | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
+        confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
+        look-up failed    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved \
+        paid_another_way:PAYMENT_DISPUTED
         old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved paid_another_way*
         paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded \
         confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
-        suspect           | look_up_again send_again:MAY_BE_PAID already_paid* both_owed* confirm_succeeded \
+        suspect           | look_up_again send_again:MAY_BE_PAID already_paid* both_owed* confirm_succeeded* \
         confirm_nothing_moved paid_another_way:MAY_BE_PAID
         hinted suspect    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way:MAY_BE_PAID
         later refund      | look_up_again send_again* both_owed* confirm_succeeded* confirm_nothing_moved \
@@ -155,6 +164,10 @@ class ChoicesTest {
             case "never sent" -> store.toReview(store.held()).jobId();
             case "in flight" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "1 MINUTE"));
             case "not looked up" -> store.toReview(store.sending()).jobId();
+            case "look-up not begun" ->
+                store.toReview(store.takenOver(store.sending())).jobId();
+            case "look-up failed" -> afterFailedLookUp();
+            case "flag cleared" -> after(desk.inReview(), job -> disputeWithoutFlag(desk.paymentOf(job)));
             case "old key" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "23 HOUR"));
             case "paid" -> desk.paidInReview(1_500);
             case "suspect" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, true));
@@ -172,6 +185,18 @@ class ChoicesTest {
             case "failed, suspect" -> after(desk.failed(), job -> desk.outside(desk.paymentOf(job), 900, true));
             default -> throw new IllegalArgumentException(scene);
         };
+    }
+
+    private long afterFailedLookUp() {
+        Fence asker = store.takenOver(store.sending());
+        store.begin(asker, NextAction.RECONCILE);
+        store.answered(asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("http_500"));
+        return store.toReview(asker).jobId();
+    }
+
+    private void disputeWithoutFlag(String payment) {
+        desk.dispute(payment, Dispute.Status.OPEN);
+        store.rows.execute("UPDATE payments SET disputed = FALSE WHERE payment_id = '" + payment + "'");
     }
 
     private static long after(long job, LongConsumer step) {

@@ -160,6 +160,17 @@ public class PaidAnotherWayTest {
     }
 
     @Test
+    void providers_failure_code_cannot_pass_for_a_transfer() {
+        Fence fence = store.sending();
+
+        store.answered(fence, NextAction.SEND, new ProviderOutcome.Failed("pr-" + fence.jobId(), "paid_another_way"));
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(fence.jobId()).getFailureCode()).isEqualTo("provider_paid_another_way");
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
     void pending_payout_forbids_a_transfer() {
         Fence fence = store.sending();
         store.answered(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-other", "processing"));

@@ -4,14 +4,15 @@ import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Proposal.Grounds;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -32,10 +33,7 @@ public record ReviewFixture(StoreFixture store) {
 
     /** A refund of 15.00 EUR in review, whose send was never answered, and which was looked up long after it. */
     public long inReview(String payment) {
-        Fence sender = store.claimed(store.accepted(payment));
-        store.begin(sender, NextAction.SEND);
-        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
-        return store.toReview(store.takenOver(sender)).jobId();
+        return store.inReview(payment).jobId();
     }
 
     public long inReview() {
@@ -67,6 +65,14 @@ public record ReviewFixture(StoreFixture store) {
     public long outside(String payment, long minor, boolean proof) {
         report(null, payment, "outside-" + UUID.randomUUID(), minor, proof);
         return standing(payment).outflows().getLast().id();
+    }
+
+    /** Stores the provider's report of a dispute of 15.00 EUR. */
+    public void dispute(String payment, Dispute.Status status) {
+        var at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
+        var dispute =
+                new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
+        Disputes.store(store.transactions, at, dispute);
     }
 
     private void report(String key, String payment, String id, long minor, boolean proof) {

@@ -140,7 +140,7 @@ class ReviewsTest {
     void proposal_without_a_review_or_a_case_is_listed_until_it_is_decided() {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
-        Details outflow = Details.ofOutflow(desk.outside(payment, 700, true));
+        Details outflow = Details.ofOutflow(desk.outside(payment, 1_500, true));
         long ofRefund = desk.waiting(store.proposal(job, ALREADY_PAID, outflow));
         long ofPayment = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
         assertThat(desk.listed())
