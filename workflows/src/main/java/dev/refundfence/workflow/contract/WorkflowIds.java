@@ -4,6 +4,7 @@ import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
+import java.math.BigInteger;
 import java.util.UUID;
 
 /** Converts between refund keys and workflow ids. */
@@ -13,9 +14,17 @@ public final class WorkflowIds {
 
     private WorkflowIds() {}
 
-    /** {@code refund/<scope>/<operation key>}: neither part can hold a slash. */
+    /**
+     * {@code refund/<scope>/<operation key>}: neither part can hold a slash. Temporal on MySQL ignores the case of ids, so a key with
+     * capitals is followed by {@code ~} and their positions as a hexadecimal bit mask: {@code refund/shop/Order-7~1}.
+     */
     public static String of(RefundKey key) {
-        return PREFIX + key.scope() + "/" + key.operationKey();
+        String text = key.operationKey().value();
+        BigInteger capitals = BigInteger.ZERO;
+        for (int i = 0; i < text.length(); i++) {
+            capitals = Character.isUpperCase(text.charAt(i)) ? capitals.setBit(i) : capitals;
+        }
+        return PREFIX + key.scope() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
     }
 
     /** {@code payment/<scope>/<payment id>/<random>}: random, so that every registration reaches the database. */
@@ -29,6 +38,6 @@ public final class WorkflowIds {
         if (parts.length != 3 || !workflowId.startsWith(PREFIX)) {
             throw new IllegalArgumentException("not a refund's workflow id: " + workflowId);
         }
-        return new RefundKey(new Scope(parts[1]), new OperationKey(parts[2]));
+        return new RefundKey(new Scope(parts[1]), new OperationKey(parts[2].replaceFirst("~[0-9a-f]+$", "")));
     }
 }

@@ -1,0 +1,29 @@
+package dev.refundfence.workflow.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Scope;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkflowIdsTest {
+
+    @ParameterizedTest
+    @CsvSource({"order-7, order-7", "Order-7, Order-7~1", "oRder-7, oRder-7~2", "ORDER-7, ORDER-7~1f"})
+    void keys_that_differ_only_in_case_have_ids_that_differ_in_more(String operationKey, String end) {
+        var key = new RefundKey(new Scope("shop"), new OperationKey(operationKey));
+
+        assertThat(WorkflowIds.of(key)).isEqualTo("refund/shop/" + end);
+        assertThat(WorkflowIds.keyOf(WorkflowIds.of(key))).isEqualTo(key);
+    }
+
+    @Test
+    void the_longest_id_fits_temporals_column() {
+        var key = new RefundKey(new Scope("s".repeat(64)), new OperationKey("K".repeat(128)));
+
+        assertThat(WorkflowIds.of(key)).hasSizeLessThanOrEqualTo(255);
+    }
+}
