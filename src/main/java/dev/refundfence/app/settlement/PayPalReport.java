@@ -68,18 +68,25 @@ final class PayPalReport extends Report {
     private @Nullable SettlementLine transaction(CsvRow row) {
         String event = row.text("transaction event code") + " " + row.text("transaction debit or credit");
         // T1107 CR is a refund that we received. The rows T0200 of a conversion only move money between our balances.
-        boolean isRefund = event.equals("T1107 DR");
-        if (!isRefund && !event.equals("T1100 CR")) {
+        Status status = switch (event) {
+            case "T1107 DR" -> Status.SUCCEEDED;
+            case "T1100 CR" -> Status.RETURNED;
+            case "T1201 DR", "T1106 DR" -> Status.CHARGEBACK;
+            case "T1202 CR" -> Status.CHARGEBACK_REVERSED;
+            default -> null;
+        };
+        if (status == null) {
             return null;
         }
-        // A general reversal names the transaction that it undoes.
+        // A debit names its payment, and a credit the transaction that it undoes.
+        boolean isDebit = event.endsWith("DR");
         return new SettlementLine(
                 row.number(),
-                Fields.key(row, "invoice id", "custom field"),
-                Fields.id(row, isRefund ? "transaction id" : "paypal reference id"),
+                status.isOfDispute() ? null : Fields.key(row, "invoice id", "custom field"),
+                Fields.id(row, isDebit ? "transaction id" : "paypal reference id"),
                 Fields.hundredths(row, "gross transaction amount", "gross transaction currency"),
-                isRefund ? Status.SUCCEEDED : Status.RETURNED,
-                isRefund ? Fields.ids(row, "paypal reference id") : List.of(),
+                status,
+                isDebit ? Fields.ids(row, "paypal reference id") : List.of(),
                 Fields.id(row, "transaction id"),
                 false,
                 Fields.time(row, "transaction completion date", ZoneOffset.UTC));

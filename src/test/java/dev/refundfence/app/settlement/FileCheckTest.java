@@ -89,6 +89,22 @@ class FileCheckTest {
     }
 
     @Test
+    void paypals_chargebacks_are_named_by_their_transaction() throws IOException {
+        String row = "\"SB\",\"%s\",\"order-1\",\"%s\",\"%s\",2026/12/23 10:00:00 -0800,\"%s\",4700,\"EUR\"\n";
+        String rows = row.formatted("7CB1", "5PAY", "T1201", "DR")
+                + row.formatted("7CB2", "7CB1", "T1202", "CR")
+                + row.formatted("7CB3", "5PAY", "T1106", "DR");
+
+        assertThat(lines(check(
+                        SettlementFormat.PAYPAL,
+                        FILES.get(SettlementFormat.PAYPAL).replace("\"FF\",3", rows + "\"FF\",6"))))
+                .endsWith(
+                        "8 7CB1 chargeback 47.00 EUR [5PAY] null",
+                        "9 7CB1 chargeback_reversed 47.00 EUR [] null",
+                        "10 7CB3 chargeback 47.00 EUR [5PAY] null");
+    }
+
+    @Test
     void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
         FileCheck check = check(SettlementFormat.PAYPAL);
 
