@@ -165,7 +165,7 @@ CREATE TABLE payments (
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The part of outside_minor that nobody has confirmed yet.
     reported_minor      BIGINT       NOT NULL DEFAULT 0,
-    -- How many of its outflows count and are not plain. While there are none, a send reads no outflow.
+    -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.
     irregular_outflows  INT          NOT NULL DEFAULT 0,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
@@ -176,6 +176,7 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+CREATE INDEX ix_payments_disputed ON payments (disputed, provider);
 
 -- One movement of money to a customer, whoever caused it (docs/outflows.md). This is a refund's business row: it is
 -- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
@@ -271,7 +272,7 @@ CREATE TABLE suspect_answers (
 
 CREATE INDEX ix_suspect_answers_payment ON suspect_answers (scope, payment_id);
 
--- What providers reported of disputes: at most one row for each status, in any order. Append-only.
+-- What providers reported of disputes: the newest report of each status, in whatever order they came.
 -- The amount is null if the report had none; reported_at is by the provider's clock.
 CREATE TABLE dispute_reports (
     provider            VARCHAR(32)  NOT NULL,

@@ -1,6 +1,7 @@
 package dev.refundfence.app;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.ProviderContract;
@@ -183,8 +184,10 @@ class StoreConfiguration {
     }
 
     @Bean
-    Resolutions resolutions(Transactions transactions, Providers providers, Staff staff) {
-        return new Resolutions(transactions, contracts(providers), staff);
+    Resolutions resolutions(Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff) {
+        var reader = new PaymentReader(providers, inbox);
+        return new Resolutions(
+                transactions, contracts(providers), query -> reader.read(query).read(), staff);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -15,6 +16,7 @@ import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;
@@ -24,13 +26,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Looks outflows up, by any way that the contract has. No lock or database connection is held during a call. Thread-safe. */
 public final class OutflowCalls {
 
     // Small, so that a new webhook does not wait for a long page.
-    private static final int PAGE = 20;
+    private static final int PAGE = 10;
 
     private static final ProviderOutcome NO_WAY = new ProviderOutcome.Unknown("nothing_to_look_up_by");
 
@@ -59,7 +60,7 @@ public final class OutflowCalls {
         this.wake = wake;
     }
 
-    /** Makes the provider's due look-ups until none is left, its rate limit has no room, or it gives no answer. */
+    /** Makes the provider's due look-ups until none is left, its rate limit has no room, it asks us to wait, or it answers none of a page. */
     public void lookUpDue(String provider) {
         ProviderGateway gateway = providers.get(provider);
         if (gateway.contract().terms().readsPayment()) {
@@ -68,23 +69,33 @@ public final class OutflowCalls {
                     gateway.account(),
                     gateway.contract().timeLimits().polling().getLast());
         }
-        List<Long> due;
+        // One outflow that is never answered must not hold up the others.
+        boolean answered;
         do {
-            due = lookUps.due(provider, gateway.account(), PAGE);
-            for (long id : due) {
+            answered = false;
+            for (long id : lookUps.due(provider, gateway.account(), PAGE)) {
                 if (!rateLimit.test(provider)) {
                     return;
                 }
-                Claim claim = lookUps.claim(id, gateway.contract()).orElse(null);
-                if (claim != null && !lookUp(gateway, claim)) {
+                Ending ending = lookUps.claim(id, gateway.contract())
+                        .map(claim -> lookUp(gateway, claim))
+                        .orElse(Ending.DONE);
+                if (ending == Ending.TURNED_AWAY) {
                     return;
                 }
+                answered |= ending == Ending.DONE;
             }
-        } while (!due.isEmpty());
+        } while (answered);
     }
 
-    /** Returns false if the provider was asked and gave no answer. */
-    private boolean lookUp(ProviderGateway gateway, Claim claim) {
+    private enum Ending {
+        DONE,
+        UNANSWERED,
+        /** The provider has refused our credentials or asked us to wait, which holds for the other look-ups too. */
+        TURNED_AWAY
+    }
+
+    private Ending lookUp(ProviderGateway gateway, Claim claim) {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
@@ -111,13 +122,19 @@ public final class OutflowCalls {
             return unshown(claim, result.outcome(), contract);
         }
         lookUps.writeShown(claim, shown.get(), contract).ifPresent(wake);
-        return true;
+        return Ending.DONE;
     }
 
-    private boolean unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
+    private Ending unshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
         lookUps.writeUnshown(claim, outcome, contract);
-        return outcome.equals(NO_WAY)
-                || !(outcome instanceof ProviderOutcome.Unknown || outcome instanceof ProviderOutcome.NotSent);
+        return switch (outcome) {
+            case ProviderOutcome.NotSent notSent ->
+                notSent.retryAfter() != null || notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                        ? Ending.TURNED_AWAY
+                        : Ending.UNANSWERED;
+            case ProviderOutcome.Unknown unknown when !unknown.equals(NO_WAY) -> Ending.UNANSWERED;
+            default -> Ending.DONE;
+        };
     }
 
     private static ProviderResult find(ProviderGateway gateway, Claim claim) {
@@ -151,12 +168,12 @@ public final class OutflowCalls {
     }
 
     /** Reads the payment, which shows its disputes and explains its total. */
-    private boolean read(ProviderGateway gateway, Claim claim, Payment payment) {
+    private Ending read(ProviderGateway gateway, Claim claim, Payment payment) {
         ProviderContract contract = gateway.contract();
-        PaymentResult result = gateway.readPayment(about(payment, null), -1);
-        var source = new EvidenceInbox.EvidenceSource(payment.at().provider(), gateway.account(), false);
-        inbox.storeListed(source.provider(), source.account(), result.refunds());
-        result.disputes().forEach(dispute -> inbox.store(source, dispute));
+        Payment.At at = payment.at();
+        PaymentResult result = new PaymentReader(providers, inbox)
+                .read(new PaymentQuery(
+                        at.provider(), at.account(), at.providerPaymentId(), payment.captured(), null, null));
         if (!(result.read() instanceof PaymentRead.Shown shown)) {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }
@@ -164,7 +181,7 @@ public final class OutflowCalls {
         // A provider that says "the customer has it" and then shows nothing has not explained itself.
         boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
                 && (outflow.amount() != null
-                        || !result.refunds().isEmpty()
+                        || result.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
                         || !result.disputes().isEmpty());
         Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
                 ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
@@ -175,11 +192,15 @@ public final class OutflowCalls {
         status.ifPresentOrElse(
                 found -> lookUps.writeStatus(claim, found, contract),
                 () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
-        return true;
+        return Ending.DONE;
+    }
+
+    private static boolean mayHavePaid(ProviderEvent listed) {
+        return listed.refund() == null || listed.refund().status() != ReportedRefund.Status.FAILED;
     }
 
     /** An order that only names the payment and one of its refunds. No refund has its key. */
-    private static CallOrder about(Payment payment, @Nullable String providerRefundId) {
+    private static CallOrder about(Payment payment, String providerRefundId) {
         var none = new RefundKey(
                 payment.scope(), new OperationKey(UUID.randomUUID().toString()));
         return new CallOrder(

@@ -1,7 +1,6 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer;
@@ -11,6 +10,7 @@ import dev.refundfence.refund.BeginAnswer.Refused;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
@@ -108,29 +108,16 @@ public final class ProviderCall {
         return unstored.size();
     }
 
-    /** Stores the refunds and disputes that the provider shows, so that begin-call finds them in the payment's books. */
     private PaymentRead readPayment(Fence fence) {
-        FencedCalls.PaymentToRead payment = calls.paymentToRead(fence);
-        if (payment == null) {
+        PaymentQuery query = calls.paymentToRead(fence);
+        if (query == null) {
             return PaymentRead.NONE;
         }
-        String provider = payment.order().provider();
-        ProviderGateway gateway = providers.get(provider);
-        PaymentResult result;
-        try {
-            result = gateway.readPayment(payment.order(), payment.knownRefundedMinor());
-        } catch (IllegalArgumentException e) {
-            LOG.error("the payment of job {} cannot be read: {}", fence.jobId(), e.getMessage());
-            return new PaymentRead.NoAnswer(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
+        PaymentRead read = new PaymentReader(providers, inbox).read(query).read();
+        if (read instanceof PaymentRead.NoAnswer(NotSent notSent)) {
+            pauseIfRefused(query.provider(), notSent);
         }
-        inbox.storeListed(provider, gateway.account(), result.refunds());
-        // The other refunds that this holds need no waking: their next claim finds the hold.
-        var source = new EvidenceInbox.EvidenceSource(provider, gateway.account(), false);
-        result.disputes().forEach(dispute -> inbox.store(source, dispute));
-        if (result.read() instanceof PaymentRead.NoAnswer(NotSent notSent)) {
-            pauseIfRefused(provider, notSent);
-        }
-        return result.read();
+        return read;
     }
 
     private @Nullable String request(CallOrder order) {

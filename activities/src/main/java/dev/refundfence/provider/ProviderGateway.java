@@ -3,6 +3,7 @@ package dev.refundfence.provider;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -56,7 +57,8 @@ public interface ProviderGateway {
 
     /**
      * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
-     * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so.
+     * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so. For an
+     * entry of that id that is no refund it is {@code Failed} if that is certain, and {@code Declined} if it is only likely.
      *
      * @param providerRefundId untrusted text
      */
@@ -65,13 +67,11 @@ public interface ProviderGateway {
     }
 
     /**
-     * Reads the order's payment. Called before a send if the contract's {@code readsPayment} says so.
+     * Reads a payment. Called before each send and each transfer if the contract's {@code readsPayment} says so.
      *
-     * @param knownRefundedMinor what our books show as refunded at the provider; if its total differs, the refunds are listed.
-     *     With -1 they are listed whenever its total is above zero
      * @throws IllegalArgumentException for a malformed payment id
      */
-    default PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
+    default PaymentResult readPayment(PaymentQuery query) {
         return new PaymentResult(PaymentRead.NONE, List.of(), List.of());
     }
 

@@ -9,6 +9,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.StoreFixture;
@@ -16,6 +17,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import dev.refundfence.store.inbox.OutflowLookUps;
+import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
@@ -23,9 +25,11 @@ import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +45,7 @@ final class OnePayment {
     final EvidenceInbox inbox;
     final OutflowLookUps lookUps;
     final OutflowCalls outflowCalls;
+    final Resolutions resolutions;
     boolean rateLimitHasRoom = true;
 
     private final StoreFixture store;
@@ -62,6 +67,12 @@ final class OnePayment {
         writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
         outflowCalls = new OutflowCalls(lookUps, inbox, providers, any -> rateLimitHasRoom, woken::add);
+        var reader = new PaymentReader(providers, inbox);
+        resolutions = new Resolutions(
+                transactions,
+                any -> provider.contract(),
+                query -> reader.read(query).read(),
+                StoreFixture.STAFF);
     }
 
     OnePayment register() {
@@ -75,6 +86,17 @@ final class OnePayment {
         return store.acceptances.accept(StoreFixture.request(name, minor)) instanceof AcceptAnswer.Accepted accepted
                 ? accepted.refund().jobId()
                 : 0;
+    }
+
+    /** An operator asks for a refund, and another approves it. Returns its id. */
+    long askAsOperator(long minor) {
+        RefundRequest request = StoreFixture.request(name, minor);
+        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
+                .refund()
+                .jobId();
+        var approvals = new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
+        approvals.approve(request.key(), approvals.waiting(request.key()).digest(), "bob");
+        return job;
     }
 
     EvidenceSource source() {

@@ -7,6 +7,7 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.ProviderContract;
@@ -50,8 +51,8 @@ class PaymentReadTest {
         }
 
         @Override
-        public PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
-            reads.add(knownRefundedMinor);
+        public PaymentResult readPayment(PaymentQuery query) {
+            reads.add(query.knownRefundedMinor());
             return new PaymentResult(
                     answer,
                     refunds.stream()
@@ -97,15 +98,19 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_resend_is_not_preceded_by_a_read() {
+    void a_resend_is_stopped_by_a_refund_that_only_its_own_read_shows() {
         long job = books.accept(3_000);
         losesRequests = true;
         turn(job);
         losesRequests = false;
         turn(job);
+        provider.make(null, 3_000);
 
-        assertThat(turn(job)).isEqualTo("succeeded");
-        assertThat(reads).hasSize(1);
+        assertThat(turn(job)).isEqualTo("ready");
+        books.lookUp();
+
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(provider.refunds).hasSize(1);
     }
 
     @Test
@@ -188,7 +193,7 @@ class PaymentReadTest {
 
         books.lookUp();
 
-        assertThat(reads).containsExactly(-1L);
+        assertThat(reads).containsExactly((Long) null);
         assertThat(books.entries()).containsExactly("confirmed 2000");
         assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
     }

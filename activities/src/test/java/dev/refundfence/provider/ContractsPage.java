@@ -127,7 +127,7 @@ final class ContractsPage {
         all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
         all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.terms().exponents()));
-        all.put("reads-payment", contract.terms().readsPayment() ? "yes, before the first send" : "no");
+        all.put("reads-payment", contract.terms().readsPayment() ? "yes, before each send" : "no");
         return all;
     }
 

@@ -25,6 +25,7 @@ import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,12 +118,14 @@ final class Desk {
     private final Product product;
     private final Transactions transactions;
     private final Resolutions resolutions;
+    private final Map<Request, Page> pages = new HashMap<>();
+    private long pagesAsOf;
     private int commands;
 
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
-        resolutions = new Resolutions(transactions, any -> product.gateway.contract(), STAFF);
+        resolutions = new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF);
     }
 
     /** Without returns and holds, which are listed but say of no sum that it is in doubt. */
@@ -137,7 +140,13 @@ final class Desk {
 
     /** The page of a refund, or with null that of the payment. */
     Page open(Request request) {
-        return new Page(request, resolutions.standing(subject(request)));
+        // Most tries of a decision end at the page, so it is kept until anything else uses the database.
+        if (pagesAsOf != product.stage.transactions()) {
+            pages.clear();
+        }
+        Page page = pages.computeIfAbsent(request, any -> new Page(request, resolutions.standing(subject(request))));
+        pagesAsOf = product.stage.transactions();
+        return page;
     }
 
     private static Subject subject(Request request) {

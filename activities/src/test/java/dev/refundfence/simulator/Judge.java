@@ -13,6 +13,7 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;
 import dev.refundfence.simulator.Truth.Way;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Checks the invariants M1 to M7 (docs/simulator.md) against the {@link Truth}. A story ends at its first violation. */
 final class Judge {
@@ -26,11 +27,13 @@ final class Judge {
     record Violation(String symptom, String detail) {}
 
     private final Truth truth;
+    private final boolean readsPayment;
     private final Runnable callersListen;
     private Violation violation;
     private List<String> linesUntilViolation;
 
-    Judge(Truth truth, Runnable callersListen) {
+    Judge(Truth truth, boolean readsPayment, Runnable callersListen) {
+        this.readsPayment = readsPayment;
         this.truth = truth;
         this.callersListen = callersListen;
     }
@@ -63,6 +66,9 @@ final class Judge {
         if (!truth.sentFor(request).isEmpty()) {
             return;
         }
+        if (truth.hanging.stream().anyMatch(other -> other != request && other.debt == request.debt)) {
+            broken("M3 a send begins while another for its debt may still arrive", send);
+        }
         for (Payout earlier : knownToHavePaid(request)) {
             broken(
                     "M3 a send begins for a debt that is paid by " + describe(earlier),
@@ -85,6 +91,9 @@ final class Judge {
     }
 
     void transferAccepted(Request request, boolean warned) {
+        if (truth.hanging.contains(request)) {
+            broken("M3 a transfer is accepted while its refund's send may still arrive", request.key);
+        }
         if (!warned) {
             for (Payout earlier : knownToHavePaid(request)) {
                 broken(
@@ -95,13 +104,32 @@ final class Judge {
     }
 
     private List<Payout> knownToHavePaid(Request request) {
-        return truth.live(payout -> payout.debt == request.debt && payout.toldAt > 0 && !isKnownGap(payout, request));
+        return truth.live(
+                payout -> payout.debt == request.debt && isKnowable(payout, request) && !isKnownGap(payout, request));
+    }
+
+    /** The product knows what it was told and what it has sent. Where it can read the payment, it must also have asked. */
+    private boolean isKnowable(Payout payout, Request request) {
+        if (payout.toldAt > 0) {
+            return true;
+        }
+        if (payout.way == Way.SENT) {
+            return payout.request != request && !payout.request.closedByHand;
+        }
+        // A return that nobody has reported can hide a refund in the payment's total.
+        return readsPayment
+                && truth.payouts(other -> other.isRefund()
+                                && other.status == Status.FAILED
+                                && other.toldAt > 0
+                                && !other.failureTold)
+                        .isEmpty();
     }
 
     // Nothing connects a debt with an outside payment of another amount that was known before its first request.
     private boolean isKnownGap(Payout payout, Request request) {
         return (payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))
                 && payout.cents != request.cents
+                && payout.toldAt > 0
                 && truth.requests(other ->
                                 other.debt == request.debt && other.acceptedAt > 0 && other.acceptedAt < payout.toldAt)
                         .isEmpty();
@@ -126,7 +154,7 @@ final class Judge {
                 truth.requests(other -> other.acceptedAt > 0 && (other.asker == Asker.SHOP || other.approved)).stream()
                         .mapToLong(other -> other.cents)
                         .sum();
-        if (!truth.hasFault && used + request.cents <= Truth.DAILY_LIMIT) {
+        if (!truth.hasFault() && used + request.cents <= Truth.DAILY_LIMIT) {
             broken("M7 a refund within the daily limit is refused", request.key + " after " + euros(used));
         }
     }
@@ -136,7 +164,7 @@ final class Judge {
         long taken = truth.requests(other -> other != request && !other.heard.isUnpaid()).stream()
                 .mapToLong(other -> other.cents)
                 .sum();
-        if (!truth.hasFault
+        if (!truth.hasFault()
                 && request.acceptedAt == 0
                 && !request.didNotFit
                 && taken + request.cents <= Truth.CAPTURED) {
@@ -144,14 +172,40 @@ final class Judge {
         }
     }
 
+    /** When all work has ended, before the last file can put anything right. The cases are read only if something is wrong. */
+    void beforeFile(Supplier<Books> books, Supplier<List<Case>> cases) {
+        if (truth.currencyMisstated
+                || truth.payouts(payout -> payout.failureTold).isEmpty()) {
+            return;
+        }
+        long most = truth.payouts(payout -> payout.way != Way.RELEASE && !payout.failureTold).stream()
+                .mapToLong(payout -> payout.cents)
+                .sum();
+        if (books.get().gone() > most && cases.get().isEmpty() && books.get().gone() > most) {
+            broken(
+                    "M4 money counts after the product was shown that it came back",
+                    euros(books.get().gone()));
+        }
+    }
+
     /** When all work has ended, before any case is closed. */
     void atRest(Books books, List<Case> cases) {
-        if (!truth.hasFault) {
-            cases.forEach(open -> broken("M7 a case opens without a fault: " + open.reason(), open.key()));
+        if (!truth.mayNeedPeople && !mayBeReplacement()) {
+            String cause = truth.hasReturn ? "for a mere return: " : "without a fault: ";
+            cases.forEach(open -> broken("M7 a case opens " + cause + open.reason(), open.key()));
+        }
+        if (!truth.hasFault()) {
             truth.requests(request -> request.heard == Heard.FAILED)
                     .forEach(request -> broken("M7 a refund fails without a fault", request.key));
         }
         compare("M4 ", books, cases);
+    }
+
+    // The product cannot tell an operator's request for a new debt from one in place of the shop's unpaid refund.
+    private boolean mayBeReplacement() {
+        return !truth.requests(request -> request.asker == Asker.OPERATOR).isEmpty()
+                && !truth.requests(request -> request.asker == Asker.SHOP && request.heard != Heard.SUCCEEDED)
+                        .isEmpty();
     }
 
     /** When two operators who know the truth have done what they can. */

@@ -16,6 +16,7 @@ import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,9 @@ final class Operators {
     private final Judge judge;
     private final Consumer<Duration> timePasses;
     private final Map<Request, Page> openPages = new HashMap<>();
+    /** What {@link #findsDebtCovered} said when each of those pages was opened. The operator does not search again. */
+    private final Map<Page, Boolean> foundCovered = new IdentityHashMap<>();
+
     private final List<Proposed> proposals = new ArrayList<>();
     private List<Request> onDesk;
 
@@ -78,11 +82,10 @@ final class Operators {
     }
 
     boolean replace(Move move) {
-        Request failed = move.pick(onDesk());
-        if (failed == null
-                || failed.asker != Asker.SHOP
-                || !failed.heard.isUnpaid()
-                || findsDebtCovered(desk.open(failed))) {
+        shop.listen();
+        Request failed = move.pick(truth.requests(request -> request.asker == Asker.SHOP && request.heard.isUnpaid()));
+        // A refusal that is not stored has no page.
+        if (failed == null || desk.open(failed).standing() == null || findsDebtCovered(desk.open(failed))) {
             return false;
         }
         Request request = shop.replace(failed);
@@ -94,9 +97,13 @@ final class Operators {
 
     boolean openPage(Move move) {
         Request request = move.pick(onDesk());
-        return request != null
-                && openPages.putIfAbsent(request, desk.open(request)) == null
-                && truth.say("An operator opens the page of " + request.key + " and leaves it open.");
+        if (request == null || openPages.containsKey(request)) {
+            return false;
+        }
+        Page page = new Page(request, desk.open(request).standing());
+        openPages.put(request, page);
+        foundCovered.put(page, findsDebtCovered(page));
+        return truth.say("An operator opens the page of " + request.key + " and leaves it open.");
     }
 
     /** An honest decision. If it needs a second operator, one approves {@code atOnce} or in a later move. */
@@ -184,7 +191,7 @@ final class Operators {
 
     /** Two operators who know the truth confirm or dismiss one outflow that the books have wrong or in doubt. */
     boolean overrule(Move move) {
-        Page page = truth.hasFault ? desk.open(null) : null;
+        Page page = truth.hasFault() ? desk.open(null) : null;
         Command command = page == null || page.standing() == null ? null : move.pick(corrections(page));
         return command != null && isTaken(submit(page, command, true));
     }
@@ -288,6 +295,9 @@ final class Operators {
 
     private boolean findsDebtCovered(Page page) {
         Request own = page.request();
+        if (foundCovered.containsKey(page)) {
+            return foundCovered.get(page);
+        }
         if (!page.warns()) {
             return false;
         }
@@ -368,7 +378,7 @@ final class Operators {
 
     /** The refunds that are listed as cases, and those that ended unpaid. A story without a fault has none, or breaks M7. */
     private List<Request> onDesk() {
-        if (onDesk == null && truth.hasFault && !truth.requests.isEmpty()) {
+        if (onDesk == null && truth.hasFault() && !truth.requests.isEmpty()) {
             shop.listen();
             List<String> listed = desk.cases().stream().map(Desk.Case::key).toList();
             onDesk = truth.requests(request ->

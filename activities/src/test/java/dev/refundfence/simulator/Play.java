@@ -56,7 +56,7 @@ final class Play {
     private final IntFunction<Move> moves;
     private final List<Move> played = new ArrayList<>();
     private final Truth truth = new Truth();
-    private final Judge judge = new Judge(truth, this::callersListen);
+    private final Judge judge;
     private final Provider provider;
     private final Product product;
     private final Desk desk;
@@ -75,6 +75,7 @@ final class Play {
         this.stage = stage;
         this.story = story;
         this.moves = moves;
+        judge = new Judge(truth, story.contract().terms().readsPayment(), this::callersListen);
         provider = new Provider(truth, story, judge);
         stage.api.serve(provider);
         product = wiring.wire(stage, story, truth, this::replyArrives);
@@ -125,7 +126,7 @@ final class Play {
             case NEXT_SEND -> provider.spoilNextSend(move);
             case LOOK_UPS -> provider.switchLookUps(move);
             case COMPLETE -> provider.complete(move);
-            case RETURN -> provider.giveBack(move);
+            case RETURN -> giveBack(move);
             case DASHBOARD -> provider.refundInDashboard(move);
             case DISPUTE -> provider.openDispute(move);
             case END_DISPUTE -> provider.endDispute(move);
@@ -150,6 +151,13 @@ final class Play {
             case TRANSFER_ANYWAY -> operators.transferAnyway(move);
             case UPLOAD -> uploads.upload(move);
         };
+    }
+
+    // A stalled worker may hold the success that this contradicts, and then a person is asked.
+    private boolean giveBack(Move move) {
+        boolean returned = provider.giveBack(move);
+        truth.mayNeedPeople |= returned && stalled;
+        return returned;
     }
 
     private void callersListen() {
@@ -238,10 +246,13 @@ final class Play {
             }
             boolean worked = false;
             try {
-                boolean hints = product.lookUpOutflows();
-                List<Product.Due> timers = product.timers();
-                hasTimers = hints || !timers.isEmpty();
-                for (Product.Due due : timers) {
+                Product.Plan plan = product.plan();
+                if (plan.lookUpIsDue()) {
+                    product.lookUpOutflows();
+                    plan = product.plan();
+                }
+                hasTimers = plan.hasHint() || !plan.timers().isEmpty();
+                for (Product.Due due : plan.timers()) {
                     worked |= !due.at().isAfter(truth.now) && product.work(truth.request(due.key()), this::reached);
                 }
             } catch (WorkerDies died) {
@@ -255,7 +266,7 @@ final class Play {
     }
 
     private boolean waitFor(String time) {
-        truth.hasFault |= stalled;
+        truth.mayNeedPeople |= stalled;
         truth.say("Time passes: " + time + ".");
         Instant end = truth.now.plus(Duration.parse(time.endsWith("d") ? "P" + time : "PT" + time));
         for (Duration step : STEPS) {
@@ -286,6 +297,7 @@ final class Play {
             shop.repeatRefused();
             rest();
         }
+        judge.beforeFile(product::books, this::casesAtRest);
         if (uploads.uploadTrueFile()) {
             rest();
         }
@@ -324,7 +336,7 @@ final class Play {
     // A day passes first, because a pending outflow that no open refund polls shows no timer.
     private List<Desk.Case> casesAtRest() {
         provider.passTimeUntil(truth.now.plus(A_DAY));
-        if (truth.hasFault) {
+        if (truth.hasFault()) {
             product.sweep();
         }
         rest();

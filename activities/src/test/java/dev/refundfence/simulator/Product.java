@@ -1,11 +1,11 @@
 package dev.refundfence.simulator;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.PaymentReader;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.WithoutTemporal;
 import dev.refundfence.provider.ProviderGateway;
@@ -18,11 +18,12 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.simulator.Truth.Asker;
@@ -40,13 +41,12 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.operations.BookAudit;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Registrations;
-import dev.refundfence.store.query.RefundQueries;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,9 +55,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jooq.Record2;
-import org.jooq.Result;
-import org.jooq.impl.DSL;
+import org.jooq.Record;
 
 /**
  * The product as callers, providers and Temporal reach it. This class and {@link Desk} are the only ones that know the store.
@@ -79,6 +77,13 @@ class Product {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final StripeWebhooks WEBHOOKS = new StripeWebhooks(Stage.ACCOUNT, List.of(StripeApi.WEBHOOK_SECRET));
 
+    private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
+    private static final String PLAN = """
+            SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE FROM refund_jobs
+            WHERE next_run_at IS NOT NULL OR lease_until IS NOT NULL
+            UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue FROM outflows
+            WHERE next_look_up_at IS NOT NULL ORDER BY id""";
+
     enum Acceptance {
         ACCEPTED,
         REFUSED,
@@ -94,6 +99,15 @@ class Product {
     /** A refund that a worker will claim at that time or later. */
     record Due(String key, Instant at) {}
 
+    /**
+     * The work that waits.
+     *
+     * @param timers the refunds for which Temporal would have a timer, oldest first
+     * @param hasHint whether a hint is left that is no case yet
+     */
+    record Plan(List<Due> timers, boolean lookUpIsDue, boolean hasHint) {}
+
+    final Stage stage;
     final Truth truth;
     final Transactions transactions;
     final ProviderGateway gateway;
@@ -105,9 +119,12 @@ class Product {
     private final ProviderCall call;
     private final FencedWrites writes;
     private final OutflowCalls outside;
+    private final PaymentReader reader;
+    private long lastEvent;
 
     /** {@code replyArrives} is asked after each request to the provider. It may stall the worker, or throw. */
     Product(Stage stage, Story story, Truth truth, BooleanSupplier replyArrives) {
+        this.stage = stage;
         this.truth = truth;
         transactions = new Transactions(stage.emptyDatabase(() -> truth.now));
         gateway = overNetwork(stage.gateway(story.contract()), stage.api, replyArrives);
@@ -116,6 +133,7 @@ class Product {
                 transactions, any -> story.contract(), LIMITS, Map.of("EUR", Truth.THRESHOLD, "ISK", Truth.THRESHOLD));
         payments = new Payments(transactions);
         inbox = new EvidenceInbox(transactions);
+        reader = new PaymentReader(providers, inbox);
         claims = new Claims(transactions, new Claims.Holder("worker", LEASE), any -> Stage.ACCOUNT);
         FencedCalls calls = new FencedCalls(transactions, any -> story.contract(), any -> Stage.ACCOUNT, BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
@@ -177,33 +195,34 @@ class Product {
         };
     }
 
+    PaymentRead read(PaymentQuery query) {
+        return reader.read(query).read();
+    }
+
     boolean cancel(Request request) {
         tick();
         return new Cancellations(transactions).cancel(key(request)) instanceof CancelAnswer.Cancelled;
     }
 
-    /** Delivers the events that have not been delivered, and returns those that end a refund. */
+    /** The events since the last call that end a refund, in the order of their delivery. */
     List<Event> events() {
-        Outbox outbox = new Outbox(transactions);
         List<Event> events = new ArrayList<>();
-        for (var taken = outbox.take(100, LEASE); !taken.isEmpty(); taken = outbox.take(100, LEASE)) {
-            for (Outbox.OutgoingEvent event : taken) {
-                outbox.delivered(event.id());
-                Heard heard = switch (event.type()) {
-                    case "refund.succeeded" -> Heard.SUCCEEDED;
-                    case "refund.failed" -> Heard.FAILED;
-                    case "refund.returned" -> Heard.RETURNED;
-                    case "refund.cancelled" -> Heard.CANCELLED;
-                    case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
-                    default -> null;
-                };
-                if (heard != null) {
-                    JsonNode refund = json(event.refund());
-                    events.add(new Event(
-                            refund.path("operation_key").asText(),
-                            heard,
-                            refund.path("moved_minor").asLong()));
-                }
+        for (Record row : transactions.read(sql -> sql.fetch(EVENTS, lastEvent))) {
+            lastEvent = row.get(0, Long.class);
+            Heard heard = switch (row.get(1, String.class)) {
+                case "refund.succeeded" -> Heard.SUCCEEDED;
+                case "refund.failed" -> Heard.FAILED;
+                case "refund.returned" -> Heard.RETURNED;
+                case "refund.cancelled" -> Heard.CANCELLED;
+                case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
+                default -> null;
+            };
+            if (heard != null) {
+                JsonNode refund = json(row.get(2, String.class));
+                events.add(new Event(
+                        refund.path("operation_key").asText(),
+                        heard,
+                        refund.path("moved_minor").asLong()));
             }
         }
         return events;
@@ -226,21 +245,22 @@ class Product {
         }
     }
 
-    /** The refunds for which Temporal would have a timer, oldest first. */
-    List<Due> timers() {
-        RefundQueries queries = new RefundQueries(transactions);
-        return truth.requests.stream()
-                .map(request -> scope(request.asker))
-                .distinct()
-                .flatMap(scope -> queries
-                        .list(new RefundQueries.Page(scope, null, null, null, null, null, null, 100))
-                        .items()
-                        .reversed()
-                        .stream())
-                .filter(refund -> refund.nextRunAt() != null || RefundState.of(refund.state()) == RefundState.RUNNING)
-                .map(refund ->
-                        new Due(refund.operationKey(), refund.nextRunAt() == null ? truth.now : refund.nextRunAt()))
-                .toList();
+    /** What the background work has planned, in one statement, because the simulator asks after every step. */
+    Plan plan() {
+        List<Due> timers = new ArrayList<>();
+        boolean lookUpIsDue = false;
+        boolean hasHint = false;
+        for (Record row : transactions.read(sql -> sql.fetch(PLAN))) {
+            String key = row.get(1, String.class);
+            Instant at = row.get(2, Timestamp.class).toInstant();
+            if (key == null) {
+                lookUpIsDue |= !at.isAfter(truth.now);
+                hasHint |= row.get(3, Boolean.class);
+            } else {
+                timers.add(new Due(key, at));
+            }
+        }
+        return new Plan(timers, lookUpIsDue, hasHint);
     }
 
     /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
@@ -261,23 +281,9 @@ class Product {
         WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
     }
 
-    /** The background work that follows a hint at once. Returns whether a hint is left that is no case yet. */
-    boolean lookUpOutflows() {
-        Result<Record2<Instant, Boolean>> planned = plannedLookUps();
-        if (planned.stream().anyMatch(row -> !row.value1().isAfter(truth.now))) {
-            outside.lookUpDue(PROVIDER);
-            planned = plannedLookUps();
-        }
-        return planned.stream().anyMatch(Record2::value2);
-    }
-
-    private Result<Record2<Instant, Boolean>> plannedLookUps() {
-        return transactions.read(sql -> sql.select(
-                        OUTFLOWS.NEXT_LOOK_UP_AT,
-                        DSL.field(OUTFLOWS.HINT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse())))
-                .from(OUTFLOWS)
-                .where(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull())
-                .fetch());
+    /** The background work that follows a hint at once. */
+    void lookUpOutflows() {
+        outside.lookUpDue(PROVIDER);
     }
 
     /** How the stored sums and cases differ from those of a recount. */

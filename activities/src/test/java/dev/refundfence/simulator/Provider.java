@@ -76,7 +76,11 @@ final class Provider {
         if (faults.contains("request_late")) {
             truth.say("  " + request.key + " is sent, and the request hangs in the network.");
             Instant last = truth.now.plus(contract.timeLimits().maxInFlight()).minusSeconds(60);
-            inFlight.add(new Arrival(last, () -> execute(request, cents, faults)));
+            truth.hanging.add(request);
+            inFlight.add(new Arrival(last, () -> {
+                truth.hanging.remove(request);
+                execute(request, cents, faults);
+            }));
             return null;
         }
         Reply reply = execute(request, cents, faults);
@@ -92,6 +96,7 @@ final class Provider {
                     : null;
             if (resend == Resend.EXECUTES_FAILED_AGAIN && earlier != null && !earlier.isLive()) {
                 earlier.toldAt = 0;
+                earlier.failureTold = false;
                 change(earlier, Status.PAID, "  The provider executes " + earlier.id + " again, and pays it.");
                 return new Reply(List.of(show(earlier)), null);
             }
@@ -106,6 +111,7 @@ final class Provider {
         }
         if (resend.isAllowed() && (reply.refusal() == null || resend.storesRefusals())) {
             keys.put(request.key, new Kept(reply, truth.now));
+            truth.hanging.removeIf(copy -> copy == request && resend.leavesFailedAlone());
         }
         return reply;
     }
@@ -172,7 +178,9 @@ final class Provider {
 
     /** Records that the product has received this. */
     void received(Shown shown) {
-        if (shown.status() != Status.FAILED) {
+        if (shown.status() == Status.FAILED) {
+            shown.payout().failureTold = true;
+        } else {
             truth.tell(shown.payout());
         }
     }
@@ -218,7 +226,8 @@ final class Provider {
 
     boolean giveBack(Move move) {
         return with(move.pick(truth.live(Payout::isRefund)), payout -> {
-            truth.hasFault = true;
+            truth.hasReturn = true;
+            truth.mayNeedPeople |= contract.lookup().ways().isEmpty();
             payout.cameBack = payout.status == Status.PAID;
             change(payout, Status.FAILED, "The bank " + (payout.cameBack ? "returns " : "fails ") + payout.id + ".");
         });
@@ -228,7 +237,7 @@ final class Provider {
         if (truth.gone(payout -> payout.way != Way.TRANSFER) + move.cents() > Truth.CAPTURED) {
             return false;
         }
-        truth.hasFault = true;
+        truth.mayNeedPeople = true;
         Payout payout = truth.pay(Way.DASHBOARD, move.which(), move.cents(), Status.PAID);
         return change(
                 payout,
@@ -241,7 +250,7 @@ final class Provider {
         if (!truth.payouts(payout -> payout.way == Way.DISPUTE).isEmpty()) {
             return false;
         }
-        truth.hasFault = true;
+        truth.mayNeedPeople = true;
         Payout dispute = truth.pay(Way.DISPUTE, move.which(), move.cents(), Status.PENDING);
         return change(
                 dispute, Status.PENDING, "The customer disputes %s for debt %d.".formatted(move.how(), dispute.debt));

@@ -40,9 +40,7 @@ final class Shop {
         if (!truth.requests(request -> request.debt == debt).isEmpty()) {
             listen();
         }
-        if (!truth.requests(request -> request.debt == debt
-                        && !request.heard.isUnpaid()
-                        && (request.asker == Asker.SHOP || request.heard == Heard.ACCEPTED))
+        if (!truth.requests(request -> request.debt == debt && !request.heard.isUnpaid() && request.asker == Asker.SHOP)
                 .isEmpty()) {
             return false;
         }

@@ -40,6 +40,7 @@ final class Stage implements AutoCloseable {
     private final HikariDataSource pool;
     private final CloseableDSLContext owner;
     private final Map<ProviderContract, ProviderGateway> gateways = new HashMap<>();
+    private long transactions;
 
     Stage() {
         SchemaAccess access = store.access;
@@ -63,6 +64,7 @@ final class Stage implements AutoCloseable {
 
             @Override
             public Connection getConnection() throws SQLException {
+                transactions++;
                 Connection connection = pool.getConnection();
                 if (connection.unwrap(Connection.class) != session
                         || !clock.get().equals(time)) {
@@ -73,6 +75,11 @@ final class Stage implements AutoCloseable {
                 return connection;
             }
         };
+    }
+
+    /** How many have begun. */
+    long transactions() {
+        return transactions;
     }
 
     /** Stripe's real adapter under that contract. Its time-outs are so long that a slow machine loses no reply. */

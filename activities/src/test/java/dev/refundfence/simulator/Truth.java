@@ -27,8 +27,13 @@ final class Truth {
 
     Instant now = Instant.parse("2030-01-07T09:00:00Z");
 
-    /** Whether anything has gone wrong, or a person has had to decide. */
-    boolean hasFault;
+    /** The requests whose send hangs in the network, and may still move money. */
+    final List<Request> hanging = new ArrayList<>();
+
+    /** Whether anything but a return has gone wrong, or a person has had to decide. */
+    boolean mayNeedPeople;
+
+    boolean hasReturn;
 
     /** Whether the shop has registered the payment in krónur. */
     boolean currencyMisstated;
@@ -124,6 +129,8 @@ final class Truth {
         /** The line of the story at which the product was first told of it; zero until then. */
         int toldAt;
 
+        boolean failureTold;
+
         private Payout(String id, Way way, int debt, long cents, Instant madeAt) {
             this.id = id;
             this.way = way;
@@ -140,6 +147,10 @@ final class Truth {
         boolean isRefund() {
             return way == Way.SENT || way == Way.DASHBOARD;
         }
+    }
+
+    boolean hasFault() {
+        return mayNeedPeople || hasReturn;
     }
 
     Request request(Asker asker, int debt, long cents) {
@@ -193,7 +204,7 @@ final class Truth {
 
     /** As {@link #say}, for something that should not happen on a good day. */
     boolean fault(String line) {
-        hasFault = true;
+        mayNeedPeople = true;
         return say(line);
     }
 

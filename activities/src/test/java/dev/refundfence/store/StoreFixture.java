@@ -11,6 +11,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Alphabet;
 import dev.refundfence.refund.ProviderContract.KeyPromise;
@@ -118,7 +119,7 @@ public final class StoreFixture implements AutoCloseable {
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
-        resolutions = new Resolutions(transactions, StoreFixture::contract, STAFF);
+        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF);
     }
 
     /** Over empty tables. A test that changes tables or rights takes {@link #on} instead: this schema is used again after {@link #close}. */

@@ -33,7 +33,7 @@ record ReviewText(PrintWriter out, JsonNode details) {
         section("Outflows", "outflows", outflow);
         section("Suspects: other money that may have paid the same debt", "suspects", outflow);
         if (!details.path("later_refunds").isEmpty()) {
-            out.printf("%nLater refunds that may be for the same debt%n");
+            out.printf("%nOther refunds that may be for the same debt%n");
             details.path("later_refunds").forEach(key -> out.println("  " + Cells.clean(key.asString())));
         }
         section("Cases", "cases", "id reason operation_key outflow amount_minor since accepted");

@@ -27,6 +27,7 @@ enum OperatorProblem implements ProblemCode {
     OUTFLOW_COUNTS(409, "Outflow counts"),
     MAY_BE_PAID(409, "May be paid"),
     PAYMENT_DISPUTED(409, "Payment disputed"),
+    PAYMENT_UNREAD(409, "Payment could not be read"),
     LOOK_UP_FIRST(409, "Look up first"),
     TOO_EARLY(409, "Too early"),
     KEY_TOO_OLD(409, "Key too old"),

@@ -3,6 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
@@ -91,6 +92,7 @@ class ApprovalsApiTest {
         var before = new Resolutions(
                 fixture.bean(Transactions.class),
                 ReviewApiFixture::contract,
+                query -> PaymentRead.NONE,
                 new Staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null);

@@ -18,6 +18,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
@@ -153,7 +154,9 @@ final class ReviewApiFixture implements AutoCloseable {
                             WorkflowWaker.class,
                             () -> new WorkflowWaker(ReviewApiFixture::away, ReviewApiFixture::away, refunds));
                     beans.registerBean(
-                            Resolutions.class, () -> new Resolutions(transactions, ReviewApiFixture::contract, STAFF));
+                            Resolutions.class,
+                            () -> new Resolutions(
+                                    transactions, ReviewApiFixture::contract, query -> PaymentRead.NONE, STAFF));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stories that once paid one debt twice or lost money from the books, although no key was paid twice. Each is judged by the
@@ -94,6 +95,37 @@ class MoneyBetweenKeysIT {
         assertThat(OPERATORS.get("/refunds/between/wrongid").body().required("cases"))
                 .isEmpty();
         ends(payment, "returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
+    }
+
+    @Test
+    void a_refund_that_was_booked_under_a_mistyped_id_is_a_case_with_an_exit_and_can_still_come_back() {
+        PaymentScene payment = captured("mistyped", 40_000, "EUR");
+        STRIPE.setInitialStatus(payment.atStripe(), "pending");
+        payment.ask("mistyped", 40_000);
+        SHOP.awaitAttempt("mistyped", "send pending");
+        SHOP.backdateFirstSend("mistyped", "61 DAY");
+        payment.awaitRest();
+        payment.backdateCalls("2 HOUR");
+        OPERATORS.approve(
+                payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_mistyped\""), "book 400.00 EUR");
+        JsonNode page = OPERATORS.get("/refunds/between/mistyped").body();
+        assertThat(page.at("/cases/0/reason").asString()).isEqualTo("paid_twice");
+
+        String version = OPERATORS.get("/payments/between/mistyped").text("version");
+        String dismissal = """
+                {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
+        OPERATORS.approve(
+                OPERATORS.post(
+                        STACK.operators().first(),
+                        "/payments/between/mistyped/resolutions",
+                        dismissal.formatted(page.at("/outflows/1/id").asLong(), version)),
+                "dismiss 400.00 EUR");
+        payment.comesBack();
+
+        assertThat(SHOP.events("mistyped")).endsWith("refund.returned");
+        assertThat(OPERATORS.get("/refunds/between/mistyped").body().required("cases"))
+                .isEmpty();
+        ends(payment, "dismissed, returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
     }
 
     @Test

@@ -89,7 +89,7 @@ class StripeIT {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
         stripe.hideRefunds("pi_resent", 1);
-        stripe.beforeAnswering("pi_resent", stripe::forgetKeys);
+        stripe.beforeAnswering("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
         asks("resent");
 
         assertThat(end("resent")).isEqualTo(PAID_ONCE);
@@ -102,11 +102,28 @@ class StripeIT {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
         stripe.hideRefunds("pi_most", 1);
-        stripe.beforeAnswering("pi_most", stripe::forgetKeys);
+        stripe.beforeAnswering("pi_most", () -> forgetsKeyAndTotal("pi_most"));
         asks("most");
 
         assertThat(end("most")).isEqualTo(PAID_ONCE);
         assertThat(shop.attempts("most")).contains("send declined").endsWith("reconcile succeeded");
+    }
+
+    // Otherwise the read before the resend would find the refund.
+    private void forgetsKeyAndTotal(String payment) {
+        stripe.forgetKeys();
+        stripe.hideTotal(payment);
+    }
+
+    @Test
+    void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
+        takes("reread", 3 * AMOUNT);
+        stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
+        stripe.hideRefunds("pi_reread", 1);
+        stripe.beforeAnswering("pi_reread", stripe::forgetKeys);
+        asks("reread");
+
+        assertThat(end("reread")).isEqualTo(PAID_ONCE);
     }
 
     /** The payment would cover a second refund, and the forgotten key would not prevent one. */

@@ -148,6 +148,11 @@ public final class StandInStripe implements AutoCloseable {
         firstStatus.put(payment, status);
     }
 
+    /** The payment's total shows no refund from now on. */
+    public synchronized void hideTotal(String payment) {
+        hidden.put("total of " + payment, 1);
+    }
+
     /** The next {@code lists} listings of this payment's refunds are empty. */
     public synchronized void hideRefunds(String payment, int lists) {
         hidden.put(payment, lists);
@@ -258,10 +263,13 @@ public final class StandInStripe implements AutoCloseable {
         }
         long rest = released.getOrDefault(id, 0L);
         long refunded = rest + moved(id).stream().mapToLong(Long::longValue).sum();
-        String charge =
-                """
+        String charge = """
             {"id":"ch_1","object":"charge","amount":%d,"amount_captured":%d,"amount_refunded":%d,"disputed":%b}\
-            """.formatted(payment.captured() + rest, payment.captured(), refunded, disputes.containsKey(id));
+            """.formatted(
+                        payment.captured() + rest,
+                        payment.captured(),
+                        hidden.containsKey("total of " + id) ? 0 : refunded,
+                        disputes.containsKey(id));
         String latest = "latest_charge".equals(expand) ? charge : "\"ch_1\"";
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%d,"currency":"%s",%s"latest_charge":%s}\

@@ -47,21 +47,25 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return cases;
     }
 
-    /** Whether it would have stopped the send of this succeeded refund, but came too late for that. */
+    /** Whether it would have stopped the send or the transfer of this paid refund, but came too late for that. */
     private boolean hasOvertaken(Outflow outflow, Refund refund) {
-        Booking booking = refund.booking();
         Instant learnt = Objects.requireNonNull(outflow.countedAt());
-        if (booking == null || learnt.isBefore(refund.acceptedAt())) {
+        if (!refund.isToldPaid() || learnt.isBefore(refund.acceptedAt())) {
             return false;
         }
-        // A dispute takes weeks, and a customer who waits for a refund often disputes that very amount.
-        boolean overlaps = outflow.kind() == Kind.DISPUTE
-                ? outflow.status().proven() != ReportedRefund.Status.PENDING
-                : learnt.isBefore(booking.at());
+        Booking booking = refund.booking();
+        boolean overlaps;
+        if (outflow.kind() == Kind.DISPUTE) {
+            // A dispute takes weeks, and a customer who waits for a refund often disputes that very amount.
+            overlaps = outflow.status().proven() != ReportedRefund.Status.PENDING;
+        } else {
+            // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
+            overlaps = booking == null ? books.counted(outflow) == refund.amountMinor() : learnt.isBefore(booking.at());
+        }
         return overlaps
                 && answers.stream()
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
-                        .noneMatch(answer -> answer.refundId() == refund.id());
+                        .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && booking == null));
     }
 
     @Nullable
@@ -106,7 +110,10 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        return books.counted(outflow) >= debts;
+        long booked = outflow.assigned()
+                ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
+                : 0;
+        return books.counted(outflow) >= debts + booked;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

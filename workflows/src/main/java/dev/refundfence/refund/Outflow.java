@@ -106,6 +106,11 @@ public record Outflow(
         return state() == State.CONFIRMED;
     }
 
+    /** Whether the provider has more to tell. What operators have confirmed or relied on is polled, because it may have come back unreported. */
+    public boolean needsLookUp() {
+        return status.needsLookUp() || (kind != Kind.TRANSFER && counts() && status.overruled());
+    }
+
     /** What a decision about it rests on. */
     public String facts() {
         return money() + " " + status.isInDoubt();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * look-up then proves the failure, which reverses the outflow. If no look-up answers for a day, the doubt is overdue: a case.
  *
  * @param proven what the provider has last proven; null if nothing
- * @param overruled whether two operators have set the state
+ * @param overruled whether operators have set the state, or have closed a refund with it
  * @param doubt the hint that no proof has answered; null if there is none
  */
 public record OutflowStatus(
@@ -88,7 +88,8 @@ public record OutflowStatus(
     }
 
     /**
-     * After a hint. It can make an outflow count, but never stop counting.
+     * After a hint. It can make an outflow count, but never stop counting. The provider's own word counts even against operators who
+     * dismissed the outflow, if it says more than it had proven by then.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
@@ -102,14 +103,15 @@ public record OutflowStatus(
         if (agrees) {
             return this;
         }
+        boolean isNews = proven == null || (proven == Status.PENDING && says == Status.SUCCEEDED);
         boolean revives = state == State.REVERSED
                 && says != Status.FAILED
-                && !overruled
+                && (!overruled || (isNews && !refutable))
                 && (proven != Status.FAILED || (!failureIsFinal && says != Status.UNKNOWN));
         return new OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
-                overruled,
+                overruled && !revives,
                 doubt == null ? new Doubt(says, refutable, now, 0, null, false) : doubt.and(says, refutable));
     }
 
@@ -129,8 +131,14 @@ public record OutflowStatus(
             return this;
         }
         boolean stands = overruled && shown == proven;
-        boolean mayBeNewer =
-                !failed && doubt != null && (doubt.says() == Status.FAILED || doubt.says() == Status.UNKNOWN);
+        boolean mayBeNewer = !failed
+                && doubt != null
+                && (doubt.says() == Status.FAILED || doubt.says() == Status.UNKNOWN || isPendingAgain());
+        // Operators may have seen a return that is newer than this first proof.
+        if (overruled && state == State.REVERSED && proven == null && !failed) {
+            return new OutflowStatus(
+                    State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, null, false));
+        }
         return new OutflowStatus(
                 stands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, stands, mayBeNewer ? doubt : null);
     }
@@ -142,7 +150,7 @@ public record OutflowStatus(
         }
         OutflowStatus after = proven(shown, true, failureIsFinal, now);
         Doubt open = after.doubt;
-        if (open == null || open.says() != Status.FAILED || after.state == State.REVERSED) {
+        if (doubt == null || open == null || open.says() != Status.FAILED || after.state == State.REVERSED) {
             return after.with(null);
         }
         Doubt denied = open.denied(contract.lookup(), now);
@@ -171,6 +179,11 @@ public record OutflowStatus(
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
+    /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again. */
+    public OutflowStatus noRefund() {
+        return overruled && state == State.CONFIRMED ? with(null) : NONE;
+    }
+
     /** After a look-up without an answer, or where none is possible. */
     public OutflowStatus unanswered(ProviderContract contract, Instant now) {
         if (doubt == null || doubt.overdue()) {
@@ -182,8 +195,10 @@ public record OutflowStatus(
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        boolean changesNoSum =
-                state == State.CONFIRMED && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING);
+        // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
+        boolean changesNoSum = state == State.CONFIRMED
+                && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)
+                && (!isPendingAgain() || contract.lookup().ways().isEmpty());
         return with(changesNoSum ? null : doubt.forPeople());
     }
 
@@ -192,10 +207,10 @@ public record OutflowStatus(
         return new OutflowStatus(decided, proven, true, null);
     }
 
-    /** After operators have booked a refund under its id. An id that the provider has not confirmed is looked up. */
+    /** After operators have closed a refund with it. An id that the provider has not confirmed is in doubt. */
     public OutflowStatus booked(Instant now) {
         if (state == State.CONFIRMED) {
-            return this;
+            return new OutflowStatus(state, proven, true, doubt);
         }
         boolean mayHaveFailed = doubt != null && doubt.says() == Status.FAILED;
         return new OutflowStatus(
@@ -211,6 +226,10 @@ public record OutflowStatus(
         return Backoff.longer(
                 limits.polling().getFirst(),
                 Collections.min(List.of(age, limits.polling().getLast())));
+    }
+
+    private boolean isPendingAgain() {
+        return doubt != null && doubt.says() == Status.PENDING && proven == Status.SUCCEEDED;
     }
 
     private OutflowStatus with(@Nullable Doubt other) {

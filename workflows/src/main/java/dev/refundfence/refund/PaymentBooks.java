@@ -45,6 +45,11 @@ public final class PaymentBooks {
         public boolean isToldPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
         }
+
+        /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
+        boolean mayBeAskedAgain() {
+            return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
+        }
     }
 
     /** The provider's refund that a refund was booked as, and when. */
@@ -69,7 +74,8 @@ public final class PaymentBooks {
      * @param refunded the outflows that its succeeded refunds were booked as
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
-     * @param irregular how many outflows count and are not plain, or may cease to be when another refund fails
+     * @param irregular how many outflows count and are not plain or not proven, plus the operators' refunds that are open or paid, because those
+     *     cease to be plain when another refund fails
      */
     public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
 
@@ -137,26 +143,14 @@ public final class PaymentBooks {
         return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
     }
 
-    /**
-     * No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment.
-     * Unexplained money that operators have confirmed counts less the later outflows that may explain it.
-     */
+    /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
     public long counted(Outflow outflow) {
         Money amount = outflow.amount();
-        Refund refund = refunds.get(outflow.pays());
-        long minor = amount != null && amount.currency().equals(captured.currency())
-                ? amount.minor()
-                : refund == null ? captured.minor() : refund.amountMinor();
-        Instant since = outflow.countedAt();
-        if (outflow.kind() != Kind.UNEXPLAINED || !outflow.isConfirmed() || since == null) {
-            return minor;
+        if (amount != null && amount.currency().equals(captured.currency())) {
+            return amount.minor();
         }
-        // An amount comes from the provider's total of refunds, which includes no dispute.
-        long explained = sum(other -> (other.kind() == Kind.REFUND || (other.kind() == Kind.DISPUTE && amount == null))
-                && (other.isConfirmed() || other.status().proven() != null)
-                && (other.pays() == null || other.assigned())
-                && (other.countedAt() == null ? other.id() > outflow.id() : !isBefore(other.countedAt(), since)));
-        return Math.max(0, minor - explained);
+        Refund refund = refunds.get(outflow.pays());
+        return refund == null ? captured.minor() : refund.amountMinor();
     }
 
     /** Whether it is the only outflow of a refund that we sent, and whose caller never heard that it failed. */
@@ -171,14 +165,19 @@ public final class PaymentBooks {
                 && paying(refund).size() == 1;
     }
 
-    /** Whether an operator may have asked for it in place of a failed refund, for which the caller may ask again too. */
-    private boolean mayReplaceAnother(Refund refund) {
+    /** Whether an operator may have asked for the debt of an unpaid refund, before or after that one, for which the caller may ask again too. */
+    boolean mayReplaceAnother(Refund refund) {
         return refund.byOperator()
-                && refunds.values().stream()
-                        .anyMatch(earlier -> earlier.id() < refund.id()
-                                && !earlier.byOperator()
-                                && earlier.endedUnpaid()
-                                && earlier.state() != RefundState.CANCELLED);
+                && refunds.values().stream().anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain());
+    }
+
+    /** The id of the earliest unpaid refund that it may replace, or else its own. */
+    long firstOfItsDebt(Refund refund) {
+        return refunds.values().stream()
+                .filter(earlier -> refund.byOperator() && earlier.id() < refund.id() && earlier.mayBeAskedAgain())
+                .mapToLong(Refund::id)
+                .findFirst()
+                .orElse(refund.id());
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -222,10 +221,16 @@ public final class PaymentBooks {
         long reserved = open().mapToLong(Refund::amountMinor).sum();
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
         long taken = taken(Outflow::counts);
-        return new Sums(reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int)
-                outflows.stream()
-                        .filter(outflow -> outflow.counts() && (!isPlain(outflow) || isByOperator(outflow)))
-                        .count());
+        long irregular = open().filter(Refund::byOperator).count()
+                + outflows.stream()
+                        .filter(outflow -> outflow.counts()
+                                && (!isPlain(outflow)
+                                        || isByOperator(outflow)
+                                        || (outflow.isConfirmed()
+                                                && outflow.status().proven() == null)))
+                        .count();
+        return new Sums(
+                reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int) irregular);
     }
 
     private long taken(Predicate<Outflow> which) {
@@ -242,9 +247,11 @@ public final class PaymentBooks {
                                 .reduce(0, PaymentBooks::plus));
     }
 
-    /** What the provider is known to have refunded. Hints and open sends are left out: one that moved nothing would hide another. */
+    /** What the provider has proven as refunded. Hints, open sends and operators' bookings are left out: a false one would hide another. */
     public long refundedAtProvider() {
-        return sum(outflow -> outflow.kind() == Kind.REFUND && outflow.isConfirmed());
+        return sum(outflow -> outflow.kind() == Kind.REFUND
+                && outflow.isConfirmed()
+                && outflow.status().proven() != null);
     }
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */
@@ -272,8 +279,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * The same before a transfer for this refund, without that transfer. It also waits for a hint that counts as nothing, because no
-     * read of the payment precedes it.
+     * The same before a transfer for this refund, without that transfer. It also waits for a hint that counts as nothing, because that
+     * hint's read may not be done.
      */
     public List<Outflow> awaitedByTransfer(Refund refund) {
         return irregular()
@@ -282,45 +289,12 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** The confirmed outflows that may have paid this refund's debt, so that a person must look before it is sent. */
-    public List<Outflow> suspectsOfSend(Refund refund) {
-        // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
-        boolean mayBeRepeated = refunds.values().stream().anyMatch(Refund::endedUnpaid);
-        return suspectsOfTransfer(refund).stream()
-                .filter(outflow -> mayBeRepeated
-                        || counted(outflow) == refund.amountMinor()
-                        || !isBefore(outflow.countedAt(), refund.acceptedAt()))
+    /** The other money that may have paid this refund's debt, or may be about to. */
+    public Suspects suspects(Refund refund) {
+        List<Answer> owed = answers.stream()
+                .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
                 .toList();
-    }
-
-    /** The confirmed outflows that may have paid the debt of a refund that the provider has not paid. */
-    public List<Outflow> suspectsOfTransfer(Refund refund) {
-        List<Answer> owed = answers(refund, false);
-        return irregular()
-                .filter(Outflow::isConfirmed)
-                .filter(outflow -> owed.stream()
-                        .noneMatch(answer -> Objects.equals(answer.outflowId(), outflow.id())
-                                && !isBefore(answer.at(), Objects.requireNonNull(outflow.countedAt()))))
-                .toList();
-    }
-
-    /** The refunds that were accepted after this one and are paid or may be. The caller may have asked for the same debt again. */
-    public List<Refund> laterRefunds(Refund refund) {
-        List<Answer> owed = answers(refund, false);
-        return refunds.values().stream()
-                .filter(other -> other.id() > refund.id() && (!other.state().isClosed() || other.isToldPaid()))
-                .filter(other -> owed.stream().noneMatch(answer -> Objects.equals(answer.laterRefundId(), other.id())))
-                .toList();
-    }
-
-    /** The outflows of which operators may say that they have paid this refund's debt. */
-    public List<Outflow> mayHavePaid(Refund refund) {
-        return Stream.concat(
-                        suspectsOfTransfer(refund).stream(),
-                        laterRefunds(refund).stream().flatMap(later -> paying(later).stream()))
-                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
-                .distinct()
-                .toList();
+        return new Suspects(this, List.copyOf(refunds.values()), refund, owed);
     }
 
     /** All that a person must decide, except refunds in review. */
@@ -333,13 +307,7 @@ public final class PaymentBooks {
         return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).difference(refund);
     }
 
-    private List<Answer> answers(Refund refund, boolean paid) {
-        return answers.stream()
-                .filter(answer -> answer.refundId() == refund.id() && answer.paid() == paid)
-                .toList();
-    }
-
-    private Stream<Outflow> irregular() {
+    Stream<Outflow> irregular() {
         return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
     }
 
@@ -356,7 +324,7 @@ public final class PaymentBooks {
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 
-    private static boolean isBefore(@Nullable Instant time, Instant than) {
+    static boolean isBefore(@Nullable Instant time, Instant than) {
         return time != null && time.isBefore(than);
     }
 }

@@ -4,7 +4,7 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider says about a payment just before a refund of it is sent. Stripe, for example, takes "refund 9000" without a currency, so
+ * What a provider says about a payment just before a refund of it is sent, or paid another way. Stripe, for example, takes "refund 9000" without a currency, so
  * only reading the payment shows that a caller has registered euros as dollars. {@link SendRules} judges the answer.
  */
 public sealed interface PaymentRead {

@@ -270,7 +270,7 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
         return wire.connect().plus(wire.read()).multipliedBy(requests);
     }
 
-    /** How many requests a first send usually takes. Each call takes that many permits from the rate limit. */
+    /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
     }

@@ -154,10 +154,27 @@ public final class SendRules {
                     StopReason.EXCEEDS_REFUNDABLE,
                     "money was given back in another way meanwhile, and too little of the payment is left");
         }
-        List<Outflow> suspects = books == null ? List.of() : books.suspectsOfSend(books.refund(refund.id()));
-        return suspects.isEmpty()
+        return books == null ? null : sameDebt(books, books.refund(refund.id()));
+    }
+
+    private static @Nullable Refused sameDebt(PaymentBooks books, PaymentBooks.Refund refund) {
+        List<Outflow> suspects = books.suspects(refund).ofSend();
+        if (!suspects.isEmpty()) {
+            return new Refused(
+                    StopReason.REFUNDED_OUTSIDE, suspects.getLast().describe() + " may have paid the same debt");
+        }
+        List<PaymentBooks.Refund> between = books.suspects(refund).paidInBetween();
+        if (!between.isEmpty()) {
+            return new Refused(
+                    StopReason.REFUNDED_OUTSIDE,
+                    "refund " + between.getLast().operationKey() + " may have paid the same debt");
+        }
+        List<PaymentBooks.Refund> replacements = books.suspects(refund).openReplacements();
+        return replacements.isEmpty()
                 ? null
                 : new Refused(
-                        StopReason.REFUNDED_OUTSIDE, suspects.getLast().describe() + " may have paid the same debt");
+                        StopReason.REPLACEMENT_OPEN,
+                        "an operator has asked for refund "
+                                + replacements.getFirst().operationKey() + ", which may pay the same debt");
     }
 }

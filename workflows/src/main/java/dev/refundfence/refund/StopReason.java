@@ -34,6 +34,8 @@ public enum StopReason {
     EXCEEDS_REFUNDABLE(Effect.REVIEW_UNLESS_IN_DOUBT, ReviewReason.EXCEEDS_REFUNDABLE),
     /** Another outflow may have paid the same debt. The note names it. */
     REFUNDED_OUTSIDE(Effect.REVIEW, ReviewReason.REFUNDED_OUTSIDE),
+    /** An operator's refund may be about to pay the same debt. The note names it. */
+    REPLACEMENT_OPEN(Effect.WAIT, ReviewReason.REFUNDED_OUTSIDE),
     /** The contract requires the payment to be read first, and begin-call was given no answer. */
     PAYMENT_UNREAD(Effect.WAIT),
     /** The provider does not know the payment. One wrong API key must not fail every refund, so a person is asked. */

@@ -94,12 +94,15 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_hint_that_a_proven_success_is_pending_again_is_looked_up_but_is_never_a_case() {
+    void a_hint_that_a_proven_success_is_pending_again_outlasts_an_older_proof_and_becomes_a_case() {
         OutflowStatus doubted = PAID.hinted(PENDING, false, true, START);
 
         assertThat(doubted.needsLookUp()).isTrue();
         assertThat(doubted.shown(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
-        assertThat(doubted.unanswered(CONTRACT, NEXT_DAY)).isEqualTo(PAID);
+        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
+        assertThat(doubted.proven(SUCCEEDED, false, true, START).isInDoubt()).isTrue();
+        assertThat(doubted.unanswered(CONTRACT, NEXT_DAY).isOverdue()).isTrue();
+        assertThat(doubted.unanswered(ProviderContract.SILENT, NEXT_DAY)).isEqualTo(PAID);
     }
 
     @Test
@@ -183,12 +186,23 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_dismissal_stands_until_the_provider_proves_something_new() {
+    void a_dismissal_stands_until_the_provider_says_something_new() {
         OutflowStatus dismissed = NONE.proven(PENDING, false, true, START).overruledAs(REVERSED);
 
-        assertThat(dismissed.hinted(SUCCEEDED, false, true, START).state()).isEqualTo(REVERSED);
+        assertThat(dismissed.hinted(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
+        assertThat(dismissed.hinted(PENDING, false, true, START).state()).isEqualTo(REVERSED);
+        assertThat(dismissed.hinted(SUCCEEDED, false, true, START).state()).isEqualTo(REPORTED);
         assertThat(dismissed.proven(PENDING, true, true, START)).isEqualTo(dismissed);
         assertThat(dismissed.proven(SUCCEEDED, false, true, START)).isEqualTo(PAID);
+    }
+
+    @Test
+    void an_entry_that_is_no_refund_stops_counting_unless_operators_have_confirmed_it() {
+        OutflowStatus revived = NONE.overruledAs(REVERSED).hinted(SUCCEEDED, false, true, START);
+
+        assertThat(revived.state()).isEqualTo(REPORTED);
+        assertThat(revived.noRefund()).isEqualTo(NONE);
+        assertThat(NONE.overruledAs(CONFIRMED).noRefund().state()).isEqualTo(CONFIRMED);
     }
 
     @Test
@@ -200,7 +214,7 @@ class OutflowStatusTest {
         assertThat(denied.state()).isEqualTo(CONFIRMED);
         assertThat(denied.isOverdue()).isTrue();
         assertThat(booked.unanswered(CONTRACT, NEXT_DAY)).isEqualTo(NONE.overruledAs(CONFIRMED));
-        assertThat(PAID.booked(START)).isEqualTo(PAID);
+        assertThat(PAID.booked(START)).isEqualTo(PAID.overruledAs(CONFIRMED));
     }
 
     @ParameterizedTest

@@ -240,11 +240,12 @@ final class StripeBody {
         return string("status").startsWith("warning_");
     }
 
-    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. An unknown status
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions
+    // say charge_refunded when a refund has ended an inquiry. An unknown status
     // counts as open, which stops refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
-            case "won" -> Dispute.Status.WON;
+            case "won", "charge_refunded" -> Dispute.Status.WON;
             case "lost" -> Dispute.Status.LOST;
             case "prevented" ->
                 string("payment_method_details", "card", "case_type").equals("block")

@@ -12,6 +12,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderOutcome;
@@ -100,9 +101,9 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
-    public PaymentResult readPayment(CallOrder order, long knownRefundedMinor) {
-        requirePaymentId(order.providerPaymentId());
-        return StripePayments.read(order, knownRefundedMinor, contract.lookup().maxRequests(), wire::get);
+    public PaymentResult readPayment(PaymentQuery query) {
+        requirePaymentId(query.providerPaymentId());
+        return StripePayments.read(query, contract.lookup().maxRequests(), wire::get);
     }
 
     @Override

@@ -8,14 +8,17 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderKey;
+import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
 import java.time.Instant;
@@ -49,8 +52,8 @@ final class StripePayments {
         RELEASED,
         /** It looks like the released rest, and has no balance transaction that could prove it. */
         PRESUMABLY_RELEASED,
-        /** It looks like the released rest, but its balance transaction is unreadable or may still come. */
-        UNCLEAR
+        /** A request that would tell got no answer this time. */
+        UNANSWERED
     }
 
     private StripePayments(String paymentId, Function<String, HttpResult> get, int maxPages) {
@@ -63,12 +66,11 @@ final class StripePayments {
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
      * the refunds only if their total is not the known one. {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
-    static PaymentResult read(
-            CallOrder order, long knownRefundedMinor, int maxPages, Function<String, HttpResult> get) {
-        StripePayments payment = new StripePayments(order.providerPaymentId(), get, maxPages);
+    static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
+        StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
         PaymentRead read;
         try {
-            read = payment.read(order, knownRefundedMinor);
+            read = payment.read(query);
         } catch (NoAnswerException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent);
         }
@@ -79,28 +81,22 @@ final class StripePayments {
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
-    /** Looks up any refund by a valid id. A released rest is reported as failed. */
+    /** Looks up any refund by a valid id.  */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
         ProviderResult result = StripeReplies.toFind(id, http);
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
             return result;
         }
-        StripeBody body = StripeBody.of(reply.body());
-        StripeEntry refund = Objects.requireNonNull(body.entry());
+        StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
         Kind kind = new StripePayments(refund.paymentIntent(), get, maxPages).askKindOf(refund, false);
-        if (kind == Kind.REFUND || kind == Kind.UNCLEAR) {
-            return result;
-        }
-        ProviderEvent shown = result.reports().getFirst();
-        return ProviderResult.found(
-                id,
-                new ProviderEvent(
-                        id,
-                        shown.about(),
-                        order -> new Failed(id, RELEASED_REST),
-                        new Reply(RELEASED_REST, refund.amount(), shown.reply().payload(), id, null),
-                        new ReportedRefund(id, body.paymentIds(), refund.amount(), ReportedRefund.Status.FAILED)));
+        return switch (kind) {
+            case REFUND -> result;
+            case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
+            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null);
+            // Its hint counts meanwhile. Confirming it would make a released rest a refund for good.
+            case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
+        };
     }
 
     /** Looks our refund up in the payment's list. Requests that the list leaves over serve to keep a released rest out of the reports. */
@@ -123,7 +119,8 @@ final class StripePayments {
         List<StripeBody> items = page.items();
         StripeEntry oldest =
                 items == null || items.isEmpty() ? null : items.getLast().entry();
-        if (oldest == null || !page.isLastPage() || payment.askKindOf(oldest, true) == Kind.REFUND) {
+        Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.askKindOf(oldest, true);
+        if (oldest == null || kind == Kind.REFUND || kind == Kind.UNANSWERED) {
             return result;
         }
         List<ProviderEvent> others = result.reports().stream()
@@ -132,12 +129,12 @@ final class StripePayments {
         return new ProviderResult(result.outcome(), result.reply(), others);
     }
 
-    private PaymentRead read(CallOrder order, long knownRefundedMinor) throws NoAnswerException {
+    private PaymentRead read(PaymentQuery query) throws NoAnswerException {
         StripeBody intent = fetchIntent();
         Money captured =
                 required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
         // Amounts in another currency than ours would close the payment's whole balance, so nothing more is read.
-        if (captured.minor() == 0 || !captured.currency().equals(order.amount().currency())) {
+        if (captured.minor() == 0 || !captured.currency().equals(query.amount().currency())) {
             return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
         }
         StripeBody charge = intent.object(CHARGE);
@@ -147,8 +144,10 @@ final class StripePayments {
             listDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
+        Long ours = query.knownRefundedMinor();
+        // The total of a partial capture may include the released rest.
         boolean known =
-                (refunded == 0 && knownRefundedMinor <= 0) || (total != null && total.minor() == knownRefundedMinor);
+                ours != null && total != null && total.minor() == ours && (ours == 0 || charge.uncaptured() == 0);
         return new PaymentRead.Shown(
                 captured,
                 intent.idIn("transfer_data", "destination").isEmpty()
@@ -156,7 +155,7 @@ final class StripePayments {
                         : "it is a Connect destination charge: the seller would keep the money, and the refund would be"
                                 + " paid from our own balance",
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
-                known ? Refunds.EXPLAINED : explain(order, refunded, charge));
+                known ? Refunds.EXPLAINED : explain(query, refunded, charge));
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
@@ -174,7 +173,7 @@ final class StripePayments {
     }
 
     /** {@code refunded} is in Stripe's unit. Leaves the refunds in {@link #listed}, without a released rest. */
-    private Refunds explain(CallOrder order, long refunded, StripeBody charge) throws NoAnswerException {
+    private Refunds explain(PaymentQuery query, long refunded, StripeBody charge) throws NoAnswerException {
         boolean complete = listRefunds();
         List<StripeEntry> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.entry()))
@@ -183,18 +182,26 @@ final class StripePayments {
         if (oldest != Kind.REFUND) {
             listed.removeLast();
         }
-        if (entries.stream().anyMatch(entry -> order.providerKey().value().equals(entry.providerKey()))) {
+        ProviderKey key = query.key();
+        if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
             return Refunds.INCLUDE_THIS_ONE;
         }
-        boolean mayBeThisDebt = (oldest == Kind.PRESUMABLY_RELEASED || oldest == Kind.UNCLEAR)
-                && order.amount().equals(entries.getLast().amount());
-        // The list is newer than the total, so it may hold more. Stripe does not say when a failed refund leaves the
-        // total.
-        return complete
-                        && !mayBeThisDebt
-                        && entries.stream().mapToLong(StripeEntry::wireAmount).sum() >= refunded
-                ? Refunds.EXPLAINED
-                : Refunds.UNEXPLAINED;
+        boolean mayBeThisDebt =
+                oldest == Kind.PRESUMABLY_RELEASED && mayCover(entries.getLast().amount(), query);
+        // The list is newer than the total, so it may hold more. A failed refund could hide one that it lacks so far.
+        long shown = entries.stream()
+                .filter(entry -> entry.state() != ReportedRefund.Status.FAILED)
+                .mapToLong(StripeEntry::wireAmount)
+                .sum();
+        return complete && !mayBeThisDebt && shown >= refunded ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
+    }
+
+    // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.
+    private static boolean mayCover(@Nullable Money entry, PaymentQuery query) {
+        return query.amount().equals(entry)
+                || (query.key() == null
+                        && entry != null
+                        && entry.minor() > query.amount().minor());
     }
 
     /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
@@ -221,8 +228,7 @@ final class StripePayments {
         try {
             return kindOf(refund, fetchIntent().object(CHARGE), knownAsOldest);
         } catch (NoAnswerException missing) {
-            // Counting a refund too many holds money back. Counting one too few could pay twice.
-            return Kind.REFUND;
+            return missing.notSent.reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
         }
     }
 
@@ -237,13 +243,10 @@ final class StripePayments {
             return Kind.REFUND;
         }
         if (refund.balanceTransaction().isEmpty()) {
-            return refund.state() == ReportedRefund.Status.PENDING ? Kind.UNCLEAR : Kind.PRESUMABLY_RELEASED;
+            return refund.state() == ReportedRefund.Status.PENDING ? Kind.REFUND : Kind.PRESUMABLY_RELEASED;
         }
-        String category = reportingCategory(refund.balanceTransaction());
-        if (category.isEmpty()) {
-            return Kind.UNCLEAR;
-        }
-        return category.equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
+        // Counting a refund too many holds money back. Counting one too few could pay twice.
+        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
     }
 
     private static boolean isCertainlyRefund(StripeEntry refund) {
@@ -256,13 +259,19 @@ final class StripePayments {
                 && listed.getLast().string("id").equals(refund.id());
     }
 
-    /** Empty without a usable reply. The permission for this request is optional, so a refusal must not stop sends. */
-    private String reportingCategory(String transaction) {
-        return StripeBody.ID.matcher(transaction).matches()
-                        && get.apply("/v1/balance_transactions/" + transaction) instanceof Replied reply
-                        && reply.status() == 200
-                ? StripeBody.of(reply.body()).string("reporting_category")
-                : "";
+    /** Empty if Stripe will not tell. The permission for this request is optional, so a refusal must not stop sends. */
+    private String reportingCategory(String transaction) throws NoAnswerException {
+        if (!StripeBody.ID.matcher(transaction).matches()) {
+            return "";
+        }
+        try {
+            return fetch("/v1/balance_transactions/" + transaction, "Balance").string("reporting_category");
+        } catch (NoAnswerException missing) {
+            if (missing.notSent.reason() == StopReason.UNREACHABLE) {
+                throw missing;
+            }
+            return "";
+        }
     }
 
     private StripeBody fetchIntent() throws NoAnswerException {

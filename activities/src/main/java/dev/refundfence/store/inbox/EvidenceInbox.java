@@ -1,12 +1,10 @@
 package dev.refundfence.store.inbox;
 
-import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderContract;
@@ -43,7 +41,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -124,15 +121,18 @@ public final class EvidenceInbox {
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
         InboxAnswer answer = store(origin, dedupKey(source, line), line.event());
         if (answer instanceof InboxAnswer.SeenBefore) {
-            // It may have been refuted then, and be true now.
-            transactions.write(sql -> {
-                Long jobId = find(sql, origin, line.event().about());
-                LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
-                return EvidenceRule.count(
-                        sql, refund, line.reported(), origin, line.reported().outcome());
-            });
+            countAgain(origin, line.event().about(), line.reported());
         }
         return answer;
+    }
+
+    // It may have been refuted or dismissed then, and be true now.
+    private void countAgain(Origin origin, ProviderEvent.About about, ReportedRefund told) {
+        transactions.write(sql -> {
+            Long jobId = find(sql, origin, about);
+            LockedRefund refund = jobId == null ? null : LockedRefund.lock(sql, jobId);
+            return EvidenceRule.count(sql, refund, told, origin, told.outcome());
+        });
     }
 
     /** Stores lines that match none of our refunds, many with each statement; those of our payments count as made outside. Idempotent. */
@@ -205,41 +205,17 @@ public final class EvidenceInbox {
             return;
         }
         var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
-        for (ProviderEvent event : transactions.read(sql -> news(sql, origin, listed))) {
+        for (ProviderEvent event : transactions.read(sql -> ListedRefunds.news(sql, origin, listed))) {
             String status = event.reply().statusWord();
-            store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
+            InboxAnswer answer =
+                    store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
+            ReportedRefund told = event.refund();
+            if (answer instanceof InboxAnswer.SeenBefore
+                    && told != null
+                    && transactions.read(sql -> Outflows.isSettledWithoutProof(sql, origin, told.providerRefundId()))) {
+                countAgain(origin, event.about(), told);
+            }
         }
-    }
-
-    // Two statements for all, because each of a payment's concurrent refunds lists all the others.
-    private static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
-        Map<String, Money> reserved = sql.select(
-                        REFUND_JOBS.PROVIDER_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.CURRENCY)
-                .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
-                .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
-                .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
-                        .flatMap(event -> Stream.ofNullable(event.about().providerKey()))
-                        .toList()))
-                .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
-                .fetchMap(REFUND_JOBS.PROVIDER_KEY, row -> new Money(row.value2(), row.value3()));
-        Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
-                .from(OUTFLOWS)
-                .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
-                .and(OUTFLOWS.REFERENCE.in(listed.stream()
-                        .flatMap(event -> Stream.ofNullable(event.about().providerRefundId()))
-                        .toList()))
-                .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
-        return listed.stream()
-                .filter(event -> event.reply().amount() == null
-                        || !event.reply()
-                                .amount()
-                                .equals(reserved.get(event.about().providerKey())))
-                .filter(event -> event.refund() == null
-                        || !event.refund()
-                                .status()
-                                .word()
-                                .equals(proven.get(event.refund().providerRefundId())))
-                .toList();
     }
 
     /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */

@@ -1,12 +1,12 @@
 package dev.refundfence.store.inbox;
 
+import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Backoff;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.OutflowStatus;
@@ -41,7 +41,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jooq.Field;
+import org.jooq.SortField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,41 +79,55 @@ public final class OutflowLookUps {
             @Nullable Payment payment,
             @Nullable CallOrder order) {}
 
-    /** The ids of at most {@code limit} outflows whose look-up is due. The newest come first, so that a large file delays no webhook. */
+    /**
+     * The ids of the {@code limit} newest and the {@code limit} oldest outflows whose look-up is due, in that order. So a large file
+     * delays no webhook, and many webhooks starve no file.
+     */
     public List<Long> due(String provider, String account, int limit) {
-        return transactions.read(sql -> sql.select(OUTFLOWS.ID)
-                .from(OUTFLOWS.forceIndex("ix_outflows_due"))
-                .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
-                .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
-                .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.desc())
-                .limit(limit)
-                .fetch(OUTFLOWS.ID));
+        return transactions.read(sql -> {
+            Function<SortField<Instant>, List<Long>> first = order -> sql.select(OUTFLOWS.ID)
+                    .from(OUTFLOWS.forceIndex("ix_outflows_due"))
+                    .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
+                    .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
+                    .orderBy(order)
+                    .limit(limit)
+                    .fetch(OUTFLOWS.ID);
+            List<Long> newest = first.apply(OUTFLOWS.NEXT_LOOK_UP_AT.desc());
+            return newest.size() < limit
+                    ? newest
+                    : Stream.concat(newest.stream(), first.apply(OUTFLOWS.NEXT_LOOK_UP_AT.asc()).stream())
+                            .distinct()
+                            .toList();
+        });
     }
 
     /**
-     * Makes a read due of each payment whose dispute has held a refund for {@code interval} since it was last read, because the event
+     * Makes a read due of each payment that has been disputed for {@code interval} without a report or a read, because the event
      * that ends the dispute may be lost. Only for a provider whose payments can be read.
      */
     public void recheckDisputes(String provider, String account, Duration interval) {
         Field<Instant> longAgo = DatabaseClock.in(interval.negated());
-        List<PaymentsRecord> payments = transactions.read(sql -> sql.selectDistinct(PAYMENTS.fields())
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_hold"))
-                .straightJoin(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-                .where(REFUND_JOBS.HOLD.eq(Hold.DISPUTED.word()), REFUND_JOBS.UPDATED_AT.lt(longAgo))
-                .and(PAYMENTS.PROVIDER.eq(provider))
-                .and(PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+        List<PaymentsRecord> payments = transactions.read(sql -> sql.selectFrom(
+                        PAYMENTS.forceIndex("ix_payments_disputed"))
+                .where(
+                        PAYMENTS.DISPUTED.isTrue(),
+                        PAYMENTS.PROVIDER.eq(provider),
+                        PAYMENTS.PROVIDER_ACCOUNT.eq(account))
+                .and(DSL.select(DSL.coalesce(DSL.max(DISPUTE_REPORTS.RECEIVED_AT), PAYMENTS.CREATED_AT))
+                        .from(DISPUTE_REPORTS)
+                        .where(DISPUTE_REPORTS.PROVIDER.eq(provider), DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account))
+                        .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
+                        .<Instant>asField()
+                        .lt(longAgo))
                 .andNotExists(DSL.selectOne()
                         .from(OUTFLOWS)
                         .where(Outflows.ofAccount(provider, account, Outflow.Kind.UNEXPLAINED))
                         .and(OUTFLOWS.REFERENCE.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().or(OUTFLOWS.NOT_BEFORE.ge(longAgo))))
-                .fetchInto(PAYMENTS));
-        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+                .fetch());
         for (PaymentsRecord payment : payments) {
             transactions.write(sql -> {
-                // A total of zero counts as nothing, and is always read.
-                Outflows.hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
+                Outflows.readAgain(sql, payment);
                 return true;
             });
         }
@@ -236,6 +252,12 @@ public final class OutflowLookUps {
         Duration retryAfter = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
         write(claim, retryAfter, contract, locked -> {
             Outflow outflow = locked.outflow();
+            if (outcome instanceof ProviderOutcome.Failed) {
+                return outflow.status().shown(ReportedRefund.Status.FAILED, true, contract, locked.now());
+            }
+            if (outcome instanceof ProviderOutcome.Declined) {
+                return outflow.status().noRefund();
+            }
             return outcome instanceof ProviderOutcome.NotFound
                     ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())
                     : outflow.status().unanswered(contract, locked.now());
@@ -270,8 +292,10 @@ public final class OutflowLookUps {
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
+        boolean givenUp = !status.needsLookUp()
+                && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
-                pointless ? null : status.pause(countedAt, contract.timeLimits(), outflow.now()),
+                pointless || givenUp ? null : status.pause(countedAt, contract.timeLimits(), outflow.now()),
                 retryAfter == null ? Duration.ZERO : Collections.min(List.of(retryAfter, Backoff.LONGEST_ASKED_FOR)));
     }
 

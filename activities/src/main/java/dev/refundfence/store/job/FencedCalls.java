@@ -10,6 +10,7 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
@@ -137,18 +138,10 @@ public final class FencedCalls {
         return answer instanceof Refused refused && refused.reason() == StopReason.PAYMENT_UNREAD;
     }
 
-    /**
-     * What the read of a payment starts from.
-     *
-     * @param knownRefundedMinor taken before the read, so that the provider's total includes all of it
-     */
-    public record PaymentToRead(CallOrder order, long knownRefundedMinor) {}
-
-    /** Null if the claim was superseded. */
-    public @Nullable PaymentToRead paymentToRead(Fence fence) {
+    /** What to ask the provider before this claim's send; null if the claim was superseded. */
+    public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
-                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                        .map(refund -> new PaymentToRead(refund.order(), SendFacts.knownRefundedMinor(refund))))
+                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence)).map(SendFacts::query))
                 .orElse(null);
     }
 
@@ -185,8 +178,7 @@ public final class FencedCalls {
         var route = new SendRules.Route(
                 history.pause(), history.serverChanged(), facts.isKeyTooOld(contract, refund.now()));
         SendRules.Payment payment = SendFacts.payment(refund);
-        // A send in doubt had its own read, and its money may be in the provider's total.
-        Refused refusal = contract.terms().readsPayment() && !facts.hasSendInDoubt(contract)
+        Refused refusal = contract.terms().readsPayment()
                 ? SendRules.refusal(route, SendFacts.refund(refund), payment, SendFacts.read(refund, read))
                 : SendRules.refusal(route, SendFacts.refund(refund), payment);
         if (refusal != null && refusal.reason() == StopReason.OUTSIDE_REPORTED) {

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.SendRules;
 import dev.refundfence.refund.StopReason;
@@ -36,12 +36,17 @@ final class SendFacts {
         return new SendRules.Read(answer, new Money(payment.getCapturedMinor(), payment.getCurrency()), overruled);
     }
 
-    /** See {@link PaymentBooks#refundedAtProvider}. */
-    static long knownRefundedMinor(LockedRefund refund) {
+    static PaymentQuery query(LockedRefund refund) {
         PaymentsRecord payment = refund.payment();
-        return refund.history().irregular()
-                ? Balances.books(refund.sql, payment).refundedAtProvider()
-                : payment.getRefundedMinor();
+        return new PaymentQuery(
+                payment.getProvider(),
+                payment.getProviderAccount(),
+                payment.getProviderPaymentId(),
+                Jobs.amount(refund.row),
+                refund.order().providerKey(),
+                refund.history().irregular()
+                        ? Balances.books(refund.sql, payment).refundedAtProvider()
+                        : payment.getRefundedMinor());
     }
 
     /** The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown. */

@@ -47,6 +47,10 @@ public final class Transitions {
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
         if (transition.money() == RefundTransitions.Booking.RESERVE) {
             Balances.reserve(sql, row);
+            // The payment's other sends must see an operator's refund from now on.
+            if (row.getRequestedBy() != null) {
+                Balances.recount(sql, row.getScope(), row.getPaymentId());
+            }
         }
         record(sql, row, transition, actor, row.getFailureCode());
     }
@@ -77,10 +81,7 @@ public final class Transitions {
         RefundJobsRecord row = refund.row;
         boolean done = switch (money) {
             case NONE, RESERVE -> true;
-            case BOOK ->
-                !refund.hasOutflows()
-                        && row.getRequestedBy() == null
-                        && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
+            case BOOK -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
             case RELEASE -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, 0);
             case RECOUNT -> false;
         };

@@ -48,28 +48,57 @@ public final class Disputes {
         // Locked first, so that two reports about one payment take turns.
         lock(sql, at);
         Money amount = dispute.amount();
-        sql.insertInto(DISPUTE_REPORTS)
-                .set(DISPUTE_REPORTS.PROVIDER, at.provider())
-                .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
-                .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
-                .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
-                .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
-                .set(DISPUTE_REPORTS.AMOUNT_MINOR, amount == null ? null : amount.minor())
-                .set(DISPUTE_REPORTS.CURRENCY, amount == null ? null : amount.currency())
-                .set(DISPUTE_REPORTS.REPORTED_AT, dispute.reportedAt())
-                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
+        var report = new DisputeReportsRecord();
+        report.setAmountMinor(amount == null ? null : amount.minor());
+        report.setCurrency(amount == null ? null : amount.currency());
+        report.setReportedAt(dispute.reportedAt());
+        // A dispute can be lost, won and lost again, so each status keeps its newest report.
+        int renewed = sql.update(DISPUTE_REPORTS)
+                .set(report)
+                .where(ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
+                .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()))
+                .and(DISPUTE_REPORTS.REPORTED_AT.lt(dispute.reportedAt()))
                 .execute();
+        if (renewed == 0) {
+            sql.insertInto(DISPUTE_REPORTS)
+                    .set(report)
+                    .set(DISPUTE_REPORTS.PROVIDER, at.provider())
+                    .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
+                    .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
+                    .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
+                    .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                    .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
+                    .execute();
+        }
         // Again, because a registration that began meanwhile may have missed this report.
         PaymentsRecord payment = lock(sql, at);
         if (payment != null) {
-            // The late opening of a dispute that is over must not clear a flag that the caller has set since.
-            boolean mayClear = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
-            Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, at);
-            flag(sql, payment, disputes.values(), mayClear);
-            // The others are booked already, and booking them again would hold the lock longer with each dispute.
-            book(sql, payment, Objects.requireNonNull(disputes.get(dispute.id())));
+            apply(sql, payment, dispute, reports(sql, at), renewed == 0);
         }
         return payment != null;
+    }
+
+    /** {@code first}: whether it is the dispute's first report with its status. */
+    private static void apply(
+            DSLContext sql,
+            PaymentsRecord payment,
+            Dispute dispute,
+            Map<String, Result<DisputeReportsRecord>> disputes,
+            boolean first) {
+        List<DisputeReportsRecord> reports = Objects.requireNonNull(disputes.get(dispute.id()));
+        boolean decides = is(deciding(reports), dispute.status());
+        boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
+        if (first) {
+            // The late opening of a dispute that is over must not clear a flag that the caller has set since.
+            flag(sql, payment, disputes.values(), isResult);
+        }
+        // The others are booked already, and booking them again would hold the lock longer with each dispute.
+        boolean changed = decides && book(sql, payment, reports);
+        // Events and reads are dated by two clocks, so the result that seems older may be right.
+        boolean undoesWin = changed && dispute.status() == Status.LOST && find(reports, Status.WON) != null;
+        if (undoesWin || (!decides && first && isResult)) {
+            Outflows.readAgain(sql, payment);
+        }
     }
 
     /** Whether the payment is flagged, or its provider has reported a dispute that is not decided. Its caller can clear only the flag. */
@@ -104,8 +133,8 @@ public final class Disputes {
                 .execute();
     }
 
-    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. */
-    private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
+    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. Returns whether it changed. */
+    private static boolean book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = ofCaller
@@ -113,19 +142,8 @@ public final class Disputes {
                 : deciding.getDisputeId();
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
-        // A win may be what became of unexplained money.
-        boolean decides = is(deciding, Status.LOST)
-                || (is(deciding, Status.WON)
-                        && sql.fetchExists(
-                                OUTFLOWS,
-                                Outflows.is(
-                                        payment.getProvider(),
-                                        payment.getProviderAccount(),
-                                        Outflow.Kind.UNEXPLAINED,
-                                        payment.getProviderPaymentId()),
-                                OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word())));
-        if (!decides && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
-            return;
+        if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
+            return false;
         }
         var origin = new Origin(
                 payment.getProvider(),
@@ -141,16 +159,22 @@ public final class Disputes {
                 new ReportedRefund(reference, List.of(payment.getProviderPaymentId()), amount, status.ofMoney()),
                 origin,
                 null);
-        outflow.save();
+        boolean changed = outflow.save();
         outflow.recount();
+        return changed;
+    }
+
+    private static Condition ofPayment(Payment.At payment) {
+        return DISPUTE_REPORTS
+                .PROVIDER
+                .eq(payment.provider())
+                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
+                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
     }
 
     /** The reports of each of the payment's disputes, by its id. */
     private static Map<String, Result<DisputeReportsRecord>> reports(DSLContext sql, Payment.At payment) {
-        var reports = sql.selectFrom(DISPUTE_REPORTS)
-                .where(DISPUTE_REPORTS.PROVIDER.eq(payment.provider()))
-                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.account()))
-                .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.providerPaymentId()));
+        var reports = sql.selectFrom(DISPUTE_REPORTS).where(ofPayment(payment));
         // The lock waits for a report that is being stored. MariaDB does not support jOOQ's FOR SHARE.
         return sql.resultQuery("{0} LOCK IN SHARE MODE", reports)
                 .coerce(DISPUTE_REPORTS)

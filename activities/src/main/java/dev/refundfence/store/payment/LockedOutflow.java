@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -256,7 +257,7 @@ public final class LockedOutflow {
                 || was.status().isOverdue() != is.status().isOverdue()
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         if (is.counts() && (!was.counts() || moved)) {
-            row.setCountedAt(now);
+            row.setCountedAt(firstHeardOf());
             row.setReversedAt(null);
         }
         if (is.isConfirmed() && (!was.isConfirmed() || moved)) {
@@ -266,9 +267,9 @@ public final class LockedOutflow {
             row.setReversedAt(now);
         }
         boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
-        if (!is.status().needsLookUp() || !mayBeOurs()) {
+        if (!is.needsLookUp() || !mayBeOurs()) {
             row.setNextLookUpAt(null);
-        } else if (hinted || moved || (changed && wasIdle)) {
+        } else if (hinted || moved || (wasIdle && (changed || !was.needsLookUp()))) {
             row.setNextLookUpAt(now.plus(DatabaseClock.between(now, row.getNotBefore())));
         }
         // The new attempt fences a look-up that is under way, because its reply may be older than this change.
@@ -278,6 +279,28 @@ public final class LockedOutflow {
         row.update();
         publish(was, is, moved);
         return changed;
+    }
+
+    /** A refund made outside may have counted as unexplained money before the provider named it. That matters if one of ours was booked meanwhile. */
+    private Instant firstHeardOf() {
+        if (outflow().kind() != Outflow.Kind.REFUND
+                || row.getJobId() != null
+                || row.getScope() == null
+                || before.getCountedAt() != null) {
+            return now;
+        }
+        var booked = OUTFLOWS.as("booked");
+        return sql.fetchOptionalValue(DSL.select(OUTFLOWS.COUNTED_AT)
+                        .from(OUTFLOWS)
+                        .where(Outflows.ofPayment(row.getScope(), row.getPaymentId()))
+                        .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
+                        .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
+                        .and(OUTFLOWS.AMOUNT_MINOR.gt(0L))
+                        .andExists(DSL.selectOne()
+                                .from(booked)
+                                .where(booked.SCOPE.eq(OUTFLOWS.SCOPE), booked.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                                .and(booked.BOOKED_AT.gt(OUTFLOWS.COUNTED_AT))))
+                .orElse(now);
     }
 
     private void publish(Outflow was, Outflow is, boolean moved) {

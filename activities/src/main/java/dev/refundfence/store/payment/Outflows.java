@@ -62,10 +62,17 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
+    /** Whether nobody doubts that refund any more, although the provider has proven nothing about it. Reads without a lock. */
+    public static boolean isSettledWithoutProof(DSLContext sql, Origin origin, String id) {
+        OutflowsRecord row = findRefund(sql, origin.provider(), origin.account(), id);
+        return row != null && row.getProven() == null && row.getHint() == null;
+    }
+
     /** Whether more than a file says which refund it pays. */
     public static boolean isLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null
-                || row.getOverruled()
+                || row.getBookedAt() != null
+                || row.getAssigned()
                 || !of(row).source().isRefutable();
     }
 
@@ -160,6 +167,13 @@ public final class Outflows {
                 .where(OUTFLOWS.ID.in(awaited.stream().map(Outflow::id).toList()))
                 .and(OUTFLOWS.NEXT_LOOK_UP_AT.lt(DatabaseClock.NOW))
                 .execute();
+    }
+
+    /** Makes a read of the payment due, without counting any money. */
+    public static void readAgain(DSLContext sql, PaymentsRecord payment) {
+        var origin = new Origin(
+                payment.getProvider(), payment.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+        hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
     }
 
     /** Counts a provider's word about a payment, and makes the read of that payment due. */

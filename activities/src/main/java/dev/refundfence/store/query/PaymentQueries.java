@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads payments for operators. No decision is based on these reads. Thread-safe. */
@@ -78,7 +79,8 @@ public final class PaymentQueries {
                 .where(DISPUTE_REPORTS.PROVIDER.eq(payment.getProvider()))
                 .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(payment.getProviderAccount()))
                 .and(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(payment.getProviderPaymentId()))
-                .orderBy(DISPUTE_REPORTS.RECEIVED_AT.desc())
+                .orderBy(DSL.coalesce(DISPUTE_REPORTS.REPORTED_AT, DISPUTE_REPORTS.RECEIVED_AT)
+                        .desc())
                 .limit(MOST_ROWS)
                 .fetch(row -> new DisputeReport(
                         row.getDisputeId(),

@@ -22,6 +22,8 @@ record BookingRules(Situation situation) {
         return row == null
                 || !situation.row().getId().equals(row.getJobId())
                 || !Outflows.of(row).isConfirmed()
+                // Without a proof, only a file may have said which refund it pays.
+                || (row.getProven() == null && Outflows.of(row).source().isRefutable())
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
@@ -35,7 +37,7 @@ record BookingRules(Situation situation) {
     Details likelyDetails() {
         return Stream.concat(
                         situation.own(Kind.REFUND).stream(),
-                        situation.books().mayHavePaid(situation.refund()).stream()
+                        situation.suspects().mayHavePaid().stream()
                                 .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.pays() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null

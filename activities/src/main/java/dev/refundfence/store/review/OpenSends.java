@@ -29,6 +29,12 @@ record OpenSends(Situation situation, ProviderContract contract) {
         return facts().lastUnansweredSendAt().isPresent() ? beforeEnd() : unasked();
     }
 
+    /** Before the refund's outflow is dismissed. Some providers execute it again when an unanswered send arrives. */
+    @Nullable
+    Refused beforeDismissal() {
+        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : inFlight();
+    }
+
     @Nullable
     Refused beforeResend() {
         Refused refused = inFlight();

@@ -42,6 +42,8 @@ public sealed interface ResolutionAnswer {
         /** Other money may have paid the same debt. */
         MAY_BE_PAID,
         PAYMENT_DISPUTED,
+        /** A transfer needs the provider's account of the payment, and it gave none that can be used. */
+        PAYMENT_UNREAD,
         /** A send may still be carried out. */
         TOO_EARLY,
         /** The provider has not been asked since a send could have been carried out. */

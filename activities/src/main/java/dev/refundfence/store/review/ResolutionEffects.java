@@ -88,6 +88,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 endUnpaid(refund, cause);
             }
             case ALREADY_PAID -> {
+                LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
+                other.set(other.outflow().status().booked(other.now()));
+                other.save();
                 answer(proposed.row().getOutflowId(), null, true);
                 endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
             }
@@ -143,8 +146,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void answerBothOwed() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
-        books.suspectsOfTransfer(refund).forEach(outflow -> answer(outflow.id(), null, false));
-        books.laterRefunds(refund).forEach(later -> answer(null, later.id(), false));
+        books.suspects(refund).ofTransfer().forEach(outflow -> answer(outflow.id(), null, false));
+        books.suspects(refund).laterRefunds().forEach(later -> answer(null, later.id(), false));
     }
 
     private void answer(@Nullable Long outflow, @Nullable Long laterRefund, boolean paid) {

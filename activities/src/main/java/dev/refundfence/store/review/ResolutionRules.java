@@ -5,11 +5,14 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.Outflow.Kind;
 import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -22,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Choices and decisions both come from here. */
 record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
+
+    private static final Refused DISPUTED = new Refused(
+            Obstacle.PAYMENT_DISPUTED,
+            "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
     List<Standing.Choice> choices() {
         return Stream.of(Resolution.values())
@@ -68,8 +75,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 isOwed()
                         || (difference() == CaseReason.BOOKING_DIFFERS
                                 && !situation.own(Kind.TRANSFER).isEmpty());
-            case ALREADY_PAID ->
-                isOwed() && !situation.books().mayHavePaid(situation.refund()).isEmpty();
+            case ALREADY_PAID -> isOwed() && !situation.suspects().mayHavePaid().isEmpty();
             case BOTH_OWED -> isOwed() && hasSuspects();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 situation.books().outflows().stream().anyMatch(outflow -> changes(resolution, outflow));
@@ -83,7 +89,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> booking().refusal(details);
             case ALREADY_PAID ->
-                situation.books().mayHavePaid(situation.refund()).contains(outflow)
+                situation.suspects().mayHavePaid().contains(outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -114,20 +120,83 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 first(
                         () -> unpaid(situation.books().paying(situation.refund())),
                         () -> suspects(
-                                situation.books().suspectsOfSend(situation.refund()),
-                                situation.books().laterRefunds(situation.refund()).stream()
-                                        .filter(PaymentBooks.Refund::byOperator)
+                                situation.suspects().ofSend(),
+                                situation.suspects().laterRefunds().stream()
+                                        .filter(other -> other.byOperator()
+                                                || situation.refund().byOperator())
                                         .toList()),
                         () -> sends().beforeResend());
-            // A transfer that two operators have confirmed is a fact, whatever has happened since.
             case PAID_ANOTHER_WAY ->
                 first(
                         () -> unpaid(situation.own(Kind.REFUND)),
-                        () -> situation.own(Kind.TRANSFER).stream().noneMatch(Outflow::isConfirmed)
-                                ? first(this::otherMoney, () -> sends().beforeEnd())
-                                : null);
+                        () -> isTransferConfirmed() ? null : first(this::otherMoney, () -> sends().beforeEnd()));
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
-            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> null;
+            case DISMISS_OUTFLOW -> {
+                Situation paid = situation.ofRefundPaidBy(details.outflow());
+                yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
+            }
+            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> null;
+        };
+    }
+
+    // A transfer that two operators have confirmed is a fact, whatever has happened since.
+    private boolean isTransferConfirmed() {
+        return situation.own(Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+    }
+
+    /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
+    @Nullable
+    PaymentQuery query(Resolution resolution) {
+        PaymentsRecord payment = situation.payment();
+        boolean restsOnOtherMoney = resolution == Resolution.ALREADY_PAID
+                || (resolution == Resolution.PAID_ANOTHER_WAY && !isTransferConfirmed());
+        return restsOnOtherMoney
+                        && contract.terms().readsPayment()
+                        && !situation.history().isAccountGone()
+                ? new PaymentQuery(
+                        payment.getProvider(),
+                        payment.getProviderAccount(),
+                        payment.getProviderPaymentId(),
+                        situation.ordered(),
+                        null,
+                        null)
+                : null;
+    }
+
+    /** What the answer to {@link #query} has against the resolution. The refunds and disputes that it lists are in the books already. */
+    @Nullable
+    Refused refusal(Resolution resolution, PaymentRead read) {
+        // It moves no money, and must stay possible when the provider is gone.
+        if (resolution == Resolution.ALREADY_PAID) {
+            return null;
+        }
+        String anyway = "; if you have checked it there and paid anyway, "
+                + (situation.own(Kind.TRANSFER).isEmpty()
+                        ? "use record_transfer on the payment"
+                        : "use confirm_outflow on the transfer, and propose this again");
+        return switch (read) {
+            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent) ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider did not say what has left this payment (" + notSent.why() + "): try again"
+                                + anyway);
+            case PaymentRead.Shown shown
+            when !shown.captured().currency().equals(situation.payment().getCurrency()) ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider took this payment in " + shown.captured().currency()
+                                + ", so its refunds cannot be compared" + anyway);
+            case PaymentRead.Shown shown
+            when shown.captured().minor() < situation.ordered().minor() ->
+                new Refused(Obstacle.PAYMENT_UNREAD, "the provider has captured only " + shown.captured() + anyway);
+            case PaymentRead.Shown shown when shown.disputeOpen() -> DISPUTED;
+            case PaymentRead.Shown shown ->
+                shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                        ? null
+                        : new Refused(
+                                Obstacle.PAYMENT_UNREAD,
+                                "the provider has refunded more of this payment than its list explains: try again"
+                                        + anyway);
         };
     }
 
@@ -156,15 +225,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     private @Nullable Refused otherMoney() {
         if (situation.disputed()) {
-            return new Refused(
-                    Obstacle.PAYMENT_DISPUTED,
-                    "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
+            return DISPUTED;
         }
         List<Outflow> awaited = situation.books().awaitedByTransfer(situation.refund());
         return awaited.isEmpty()
                 ? suspects(
-                        situation.books().suspectsOfTransfer(situation.refund()),
-                        situation.books().laterRefunds(situation.refund()))
+                        situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
                 : new Refused(
                         Obstacle.MAY_BE_PAID,
                         awaited.getLast().describe()
@@ -174,7 +240,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     private static @Nullable Refused suspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
         return Stream.concat(
                         outflows.stream().map(Outflow::describe),
-                        later.stream().map(refund -> "the later refund " + refund.operationKey()))
+                        later.stream().map(refund -> "the refund " + refund.operationKey()))
                 .findFirst()
                 .map(
                         suspect -> new Refused(
@@ -252,8 +318,8 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private boolean hasSuspects() {
-        return !situation.books().mayHavePaid(situation.refund()).isEmpty()
-                || !situation.books().laterRefunds(situation.refund()).isEmpty();
+        return !situation.suspects().mayHavePaid().isEmpty()
+                || !situation.suspects().laterRefunds().isEmpty();
     }
 
     private @Nullable CaseReason difference() {

@@ -3,6 +3,8 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.refund.Sha256;
@@ -54,10 +56,20 @@ public final class Resolutions {
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
+    private final Function<PaymentQuery, PaymentRead> payments;
     private final Staff staff;
 
-    /** {@code contracts}: the contract of a provider by its name; null for one that is not configured here. */
-    public Resolutions(Transactions transactions, Function<String, @Nullable ProviderContract> contracts, Staff staff) {
+    /**
+     * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
+     *
+     * @param payments reads a payment at its provider and stores what that shows; called outside any transaction
+     */
+    public Resolutions(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            Function<PaymentQuery, PaymentRead> payments,
+            Staff staff) {
+        this.payments = payments;
         this.transactions = transactions;
         this.contracts = contracts;
         this.staff = staff;
@@ -85,8 +97,8 @@ public final class Resolutions {
         if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
-        return run(sql -> {
-            Locked locked = lock(sql, proposal.subject(), proposal.details().outflow());
+        return run((sql, read) -> {
+            Locked locked = lock(sql, proposal.subject(), proposal.details().outflow(), read);
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
@@ -98,7 +110,7 @@ public final class Resolutions {
                 return TransactionResult.rollBack(repeated(same));
             }
             Refused refused = situation.version().equals(proposal.seen())
-                    ? refusal(situation, proposal.resolution(), proposal.details(), manner)
+                    ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read())
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
         });
@@ -164,7 +176,7 @@ public final class Resolutions {
                 row.update();
                 return TransactionResult.commit(CHANGED);
             }
-            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner);
+            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read());
             if (refused != null) {
                 return refuse(refused);
             }
@@ -195,13 +207,13 @@ public final class Resolutions {
 
     private ResolutionAnswer answer(
             long id, BiFunction<Locked, ProposedResolution, TransactionResult<ResolutionAnswer>> action) {
-        return run(sql -> {
+        return run((sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
             Locked locked = Objects.requireNonNull(
-                    lock(sql, found.subject(sql), found.details().outflow()));
+                    lock(sql, found.subject(sql), found.details().outflow(), read));
             // Its status may have changed while we waited for the lock.
             return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
         });
@@ -215,7 +227,8 @@ public final class Resolutions {
         };
     }
 
-    private @Nullable Refused refusal(Situation situation, Resolution resolution, Details details, Manner manner) {
+    private @Nullable Refused refusal(
+            Situation situation, Resolution resolution, Details details, Manner manner, @Nullable PaymentRead read) {
         ResolutionRules rules = rules(situation);
         if (rules == null) {
             return new Refused(
@@ -223,11 +236,31 @@ public final class Resolutions {
                     "the provider is not configured here: set or enable refunds.providers."
                             + situation.payment().getProvider());
         }
-        return manner == Manner.IN_BULK && !resolution.isAllowedInBulk()
-                ? new Refused(
-                        Obstacle.NOT_IN_BULK,
-                        resolution.word() + " rests on one refund's own facts: decide it by itself")
-                : rules.refusal(resolution, details);
+        if (manner == Manner.IN_BULK && !resolution.isAllowedInBulk()) {
+            return new Refused(
+                    Obstacle.NOT_IN_BULK, resolution.word() + " rests on one refund's own facts: decide it by itself");
+        }
+        Refused refused = rules.refusal(resolution, details);
+        PaymentQuery query = refused == null ? rules.query(resolution) : null;
+        if (query == null) {
+            return refused;
+        }
+        if (read == null) {
+            throw new ReadNeededException(query);
+        }
+        return rules.refusal(resolution, read);
+    }
+
+    /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */
+    private static final class ReadNeededException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient PaymentQuery query;
+
+        ReadNeededException(PaymentQuery query) {
+            this.query = query;
+        }
     }
 
     private @Nullable ResolutionRules rules(Situation situation) {
@@ -235,11 +268,19 @@ public final class Resolutions {
         return contract == null ? null : new ResolutionRules(situation, contract, staff);
     }
 
-    // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
-    private ResolutionAnswer run(Function<DSLContext, TransactionResult<ResolutionAnswer>> transaction) {
+    /** One transaction. {@code read} is null until the provider has been asked. */
+    private interface Decision {
+        TransactionResult<ResolutionAnswer> make(DSLContext sql, @Nullable PaymentRead read);
+    }
+
+    private ResolutionAnswer run(Decision decision) {
         try {
-            return transactions.run(transaction);
+            return transactions.run(sql -> decision.make(sql, null));
+        } catch (ReadNeededException needed) {
+            PaymentRead read = payments.apply(needed.query);
+            return transactions.run(sql -> decision.make(sql, read));
         } catch (DuplicateKeyException taken) {
+            // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
             if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
@@ -252,9 +293,13 @@ public final class Resolutions {
     }
 
     /** {@code refund}: the subject, or the one that the named outflow pays; null if neither. */
-    private record Locked(@Nullable LockedRefund refund, Situation situation) {}
+    private record Locked(
+            @Nullable LockedRefund refund,
+            Situation situation,
+            @Nullable PaymentRead read) {}
 
-    private static @Nullable Locked lock(DSLContext sql, Subject subject, @Nullable Long outflow) {
+    private static @Nullable Locked lock(
+            DSLContext sql, Subject subject, @Nullable Long outflow, @Nullable PaymentRead read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             if (Balances.find(sql, scope.value(), paymentId) == null) {
                 return null;
@@ -262,14 +307,14 @@ public final class Resolutions {
             Long pays = sql.fetchValue(
                     OUTFLOWS.JOB_ID, OUTFLOWS.ID.eq(outflow).and(Outflows.ofPayment(scope.value(), paymentId)));
             LockedRefund refund = pays == null ? null : LockedRefund.lock(sql, pays);
-            return new Locked(refund, Situation.read(sql, Balances.lock(sql, scope.value(), paymentId), null));
+            return new Locked(refund, Situation.read(sql, Balances.lock(sql, scope.value(), paymentId), null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         if (refund == null) {
             return null;
         }
         PaymentsRecord payment = Balances.lock(sql, refund.row.getScope(), refund.row.getPaymentId());
-        return new Locked(refund, Situation.read(sql, payment, new Situation.Job(refund.row, refund.history())));
+        return new Locked(refund, Situation.read(sql, payment, new Situation.Job(refund.row, refund.history())), read);
     }
 
     private static @Nullable Situation peek(DSLContext sql, Subject subject) {

@@ -8,6 +8,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.Sha256;
+import dev.refundfence.refund.Suspects;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -67,6 +68,17 @@ record Situation(
         return read(sql, payment, job);
     }
 
+    /** The same facts, for the refund that this outflow pays; null if it pays none or is not of this payment. */
+    @Nullable
+    Situation ofRefundPaidBy(@Nullable Long outflowId) {
+        Outflow outflow = outflow(outflowId);
+        if (outflow == null || outflow.pays() == null) {
+            return null;
+        }
+        RefundJobsRecord row = sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(outflow.pays()));
+        return new Situation(sql, payment, disputed, books, cases, new Job(row, RefundHistory.read(sql, row)), null);
+    }
+
     /** Selects the resolutions about the same refund or payment. */
     Condition resolutions() {
         return isAbout(payment, job);
@@ -83,7 +95,7 @@ record Situation(
                                 : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
     }
 
-    /** This and the next four are only for a decision about a refund. */
+    /** This and the next five are only for a decision about a refund. */
     RefundJobsRecord row() {
         return Objects.requireNonNull(job).row();
     }
@@ -105,6 +117,10 @@ record Situation(
 
     PaymentBooks.Refund refund() {
         return books.refund(Objects.requireNonNull(job).row().getId());
+    }
+
+    Suspects suspects() {
+        return books.suspects(refund());
     }
 
     /** Null unless the payment has an outflow with this id. */
@@ -146,11 +162,11 @@ record Situation(
                 .toList();
     }
 
-    private List<Outflow> suspects() {
+    private List<Outflow> shownSuspects() {
         return job == null
                 ? List.of()
                 : Stream.concat(
-                                books.mayHavePaid(refund()).stream(),
+                                suspects().mayHavePaid().stream(),
                                 books.awaited().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.pays())))
                         .toList();
@@ -159,7 +175,7 @@ record Situation(
     private List<String> laterRefunds() {
         return job == null
                 ? List.of()
-                : books.laterRefunds(refund()).stream()
+                : suspects().laterRefunds().stream()
                         .map(PaymentBooks.Refund::operationKey)
                         .toList();
     }
@@ -178,7 +194,7 @@ record Situation(
                 payment.getPaymentId(),
                 disputed,
                 newest == null ? null : newest.getId(),
-                Stream.concat(outflows().stream(), suspects().stream())
+                Stream.concat(outflows().stream(), shownSuspects().stream())
                         .map(Outflow::facts)
                         .toList(),
                 laterRefunds(),
@@ -206,7 +222,7 @@ record Situation(
                 version,
                 choices,
                 outflows().stream().map(books::entry).toList(),
-                suspects().stream().map(books::entry).toList(),
+                shownSuspects().stream().map(books::entry).toList(),
                 laterRefunds(),
                 disputed,
                 ownCases().stream().map(this::shown).toList(),

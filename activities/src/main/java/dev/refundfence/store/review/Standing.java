@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices the resolutions that apply, the safest first
  * @param outflows those that pay the refund, or all of the payment; the oldest first
  * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
- * @param laterRefunds the operation keys of later refunds that may be for the same debt
+ * @param laterRefunds the operation keys of other refunds that may be for the same debt
  * @param cases those of the refund, or all of the payment
  * @param proposal the id of the proposal that can be approved now; null if there is none
  */

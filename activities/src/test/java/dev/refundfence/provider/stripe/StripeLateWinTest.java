@@ -39,8 +39,7 @@ class StripeLateWinTest {
                     .isEqualTo(3_000);
 
             var read = StripePayments.read(
-                    StripeOrders.order(null),
-                    0,
+                    StripeOrders.query(new Money(1_500, "EUR"), 0L),
                     1,
                     path -> new Replied(
                             200, null, path.startsWith("/v1/disputes") ? StripeOrders.page(false, WON) : INTENT));

@@ -77,7 +77,7 @@ class StripeMockTest {
 
     @Test
     void a_payment_is_read() {
-        assertThat(gateway.readPayment(order("pi_1", new Money(1500, "USD"), null), 0)
+        assertThat(gateway.readPayment(StripeOrders.query(new Money(1500, "USD"), 0L))
                         .read())
                 .isInstanceOf(PaymentRead.Shown.class);
     }

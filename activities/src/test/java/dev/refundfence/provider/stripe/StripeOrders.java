@@ -3,6 +3,7 @@ package dev.refundfence.provider.stripe;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
@@ -26,6 +27,11 @@ final class StripeOrders {
 
     static CallOrder order(String payment, Money amount, @Nullable String sentRequest) {
         return new CallOrder(KEY, "stripe", PROVIDER_KEY, payment, amount, null, sentRequest, ACCEPTED_AT);
+    }
+
+    /** The read before that order's send. */
+    static PaymentQuery query(Money amount, @Nullable Long knownRefundedMinor) {
+        return new PaymentQuery("stripe", "acct_1/test", "pi_1", amount, PROVIDER_KEY, knownRefundedMinor);
     }
 
     /** The same order with a known refund id. */

@@ -10,10 +10,12 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead.NoAnswer;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.PaymentRead.Shown;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.StopReason;
@@ -109,10 +111,10 @@ class StripePaymentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "partial_capture_reversal, EXPLAINED, 0, FAILED",
+        "partial_capture_reversal, EXPLAINED, 0,",
         "refund, EXPLAINED, 1, SUCCEEDED",
-        "'', UNEXPLAINED, 0, SUCCEEDED",
-        ", UNEXPLAINED, 0, SUCCEEDED"
+        "'', EXPLAINED, 1, SUCCEEDED",
+        ", EXPLAINED, 1, SUCCEEDED"
     })
     void the_balance_transaction_tells_a_released_rest_from_a_refund(
             String category, Refunds verdict, int reported, Status status) {
@@ -129,12 +131,31 @@ class StripePaymentsTest {
     }
 
     @Test
-    void a_released_rest_is_found_as_failed() {
+    void a_released_rest_is_found_as_no_refund() {
         String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
 
-        assertThat(found(large, intent(25000, 16000, false))).isEqualTo(Status.FAILED);
+        assertThat(found(large, intent(25000, 16000, false))).isNull();
         assertThat(found(byHand("1000"), intent(10000, 1000, false), page(false, byHand("1000"))))
-                .isEqualTo(Status.FAILED);
+                .isNull();
+    }
+
+    @Test
+    void an_entry_that_may_be_the_released_rest_is_not_confirmed_while_a_request_about_it_gets_no_answer() {
+        String rest = "{\"balance_transaction\":\"txn_1\"," + byHand("1000").substring(1);
+        String intent = intent(10000, 1000, false);
+        List<String> bodies = List.of(rest, intent, page(false, rest));
+
+        for (int answered = 1; answered <= bodies.size(); answered++) {
+            List<HttpResult> replies = new ArrayList<>();
+            bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, null, body)));
+            replies.add(new Replied(500, null, error("api_error", "", "")));
+
+            ProviderResult result = StripePayments.find("re_1000", 2, answering(replies));
+
+            assertThat(asked).hasSameSizeAs(replies);
+            assertThat(result.outcome()).isInstanceOf(ProviderOutcome.Unknown.class);
+            assertThat(result.reports()).isEmpty();
+        }
     }
 
     @Test
@@ -146,9 +167,7 @@ class StripePaymentsTest {
         assertThat(List.of(
                         found(StripeOrders.refund("succeeded")),
                         found(rest.replace("pi_1", "../x")),
-                        found(rest, null),
                         found(rest, intent(10001, 1000, false)),
-                        found(rest, intent, null),
                         found(rest, intent, page(false)),
                         found(rest, intent, page(false, rest, byHand("5"))),
                         found(rest, intent, page(true, byHand("5")), page(true, rest))))
@@ -175,14 +194,33 @@ class StripePaymentsTest {
     }
 
     @Test
-    void a_follow_up_lists_any_total_above_zero_and_gives_no_new_hint() {
+    void a_follow_up_always_lists_the_refunds_and_gives_no_new_hint() {
         String failed = StripeOrders.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
                         .refunds())
                 .map(event -> event.reply().hint())
                 .containsExactly(null, null);
-        assertThat(shown(read(-1, intent(9000, 0, false))).refunds()).isEqualTo(Refunds.EXPLAINED);
+        assertThat(read(-1, intent(9000, 0, false), page(false, failed)).refunds())
+                .hasSize(1);
+    }
+
+    @Test
+    void a_total_that_may_be_the_released_rest_is_listed_although_it_equals_the_books() {
+        PaymentResult result =
+                read(1500, intent(10500, 1500, false), page(false, StripeOrders.failed("lost_card"), byHand("1500")));
+
+        assertThat(result.refunds()).hasSize(1);
+    }
+
+    @Test
+    void an_entry_that_only_looks_like_the_rest_stops_a_smaller_transfer_but_no_smaller_send() {
+        String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
+        var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
+
+        assertThat(shown(StripePayments.read(transfer, 2, answering(bodies))).refunds())
+                .isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(read(0, bodies)).refunds()).isEqualTo(Refunds.EXPLAINED);
     }
 
     @Test
@@ -267,11 +305,13 @@ class StripePaymentsTest {
     }
 
     private PaymentResult read(long known, String... bodies) {
-        return StripePayments.read(order(null), known, 2, answering(bodies));
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(bodies));
     }
 
     private PaymentResult readFrom(long known, List<HttpResult> replies) {
-        return StripePayments.read(order(null), known, 2, answering(replies));
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(replies));
     }
 
     private Function<String, HttpResult> answering(List<HttpResult> replies) {
@@ -291,11 +331,13 @@ class StripePaymentsTest {
                 .toList());
     }
 
-    /** Finds the refund of the first body, and must use every body. */
+    /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
     private Status found(String... bodies) {
         ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
         assertThat(asked).hasSameSizeAs(bodies);
-        return result.reports().getFirst().refund().status();
+        return result.reports().isEmpty() && !(result.outcome() instanceof ProviderOutcome.Unknown)
+                ? null
+                : result.reports().getFirst().refund().status();
     }
 
     private static Shown shown(PaymentResult result) {

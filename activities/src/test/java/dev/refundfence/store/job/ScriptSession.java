@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
@@ -28,7 +29,8 @@ final class ScriptSession {
         calls = new FencedCalls(transactions, provider -> contract, StoreFixture::account, LEASE);
         writes = new FencedWrites(transactions, holder.worker(), provider -> contract);
         events = new EvidenceInbox(transactions);
-        resolutions = new Resolutions(transactions, provider -> contract, StoreFixture.STAFF);
+        resolutions =
+                new Resolutions(transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF);
         cancels = new Cancellations(transactions);
     }
 }

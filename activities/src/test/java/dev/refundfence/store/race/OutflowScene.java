@@ -12,6 +12,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReportedRefund;
@@ -154,8 +155,9 @@ final class OutflowScene {
                 yield "written";
             }
             case APPROVE ->
-                RaceStep.word(new Resolutions(over, StoreFixture::contract, StoreFixture.STAFF)
-                        .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
+                RaceStep.word(
+                        new Resolutions(over, StoreFixture::contract, query -> PaymentRead.NONE, StoreFixture.STAFF)
+                                .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
         };
     }
 

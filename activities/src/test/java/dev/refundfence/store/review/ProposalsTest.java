@@ -11,6 +11,7 @@ import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.Scope;
@@ -52,7 +53,8 @@ class ProposalsTest {
     private final Subject subject = new Subject.OfRefund(store.rows.key(job));
 
     private Resolutions withStaff(Map<String, Set<Staff.Role>> roles, Map<String, Long> aloneUpTo) {
-        return new Resolutions(store.transactions, StoreFixture::contract, new Staff(roles, aloneUpTo));
+        return new Resolutions(
+                store.transactions, StoreFixture::contract, query -> PaymentRead.NONE, new Staff(roles, aloneUpTo));
     }
 
     @Test
@@ -253,7 +255,8 @@ class ProposalsTest {
 
     @Test
     void nothing_is_offered_or_decided_for_a_provider_that_is_not_configured() {
-        Resolutions elsewhere = new Resolutions(store.transactions, provider -> null, StoreFixture.STAFF);
+        Resolutions elsewhere =
+                new Resolutions(store.transactions, provider -> null, query -> PaymentRead.NONE, StoreFixture.STAFF);
 
         assertThat(elsewhere.standing(subject).choices()).isEmpty();
         assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), Manner.SINGLY)))

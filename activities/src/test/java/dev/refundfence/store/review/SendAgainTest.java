@@ -10,6 +10,7 @@ import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
@@ -43,7 +44,8 @@ class SendAgainTest {
     }
 
     private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
-        var resolutions = new Resolutions(store.transactions, provider -> contract, StoreFixture.STAFF);
+        var resolutions = new Resolutions(
+                store.transactions, provider -> contract, query -> PaymentRead.NONE, StoreFixture.STAFF);
         ResolutionAnswer answer =
                 resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), Manner.SINGLY);
         return answer instanceof AwaitingApproval(long id)

@@ -1,0 +1,54 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderOutcome.NotSent;
+import dev.refundfence.refund.StopReason;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a payment at its provider, before a send, before a transfer and after a hint. Thread-safe. */
+public final class PaymentReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
+
+    private final Providers providers;
+    private final EvidenceInbox inbox;
+
+    public PaymentReader(Providers providers, EvidenceInbox inbox) {
+        this.providers = providers;
+        this.inbox = inbox;
+    }
+
+    /**
+     * Asks the provider, and stores the refunds and disputes that it shows, so that the next rule finds them in the payment's books. Call
+     * it outside any transaction. Throws only if the database fails.
+     */
+    public PaymentResult read(PaymentQuery query) {
+        ProviderGateway gateway = providers.get(query.provider());
+        if (!gateway.account().equals(query.account())) {
+            return noAnswer(StopReason.WRONG_ACCOUNT);
+        }
+        PaymentResult result;
+        try {
+            result = gateway.readPayment(query);
+        } catch (IllegalArgumentException e) {
+            LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
+            return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
+        }
+        inbox.storeListed(query.provider(), query.account(), result.refunds());
+        // The refunds that this holds or frees need no waking: the sweep and their next claim find the hold.
+        var source = new EvidenceInbox.EvidenceSource(query.provider(), query.account(), false);
+        result.disputes().forEach(dispute -> inbox.store(source, dispute));
+        return result;
+    }
+
+    private static PaymentResult noAnswer(StopReason reason) {
+        return new PaymentResult(new PaymentRead.NoAnswer(new NotSent(reason)), List.of(), List.of());
+    }
+}

@@ -1,0 +1,179 @@
+package dev.refundfence.activity;
+
+import static dev.refundfence.store.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** The set-up of tests with a payment of 100.00 EUR that its provider can be asked about. */
+abstract class ReadablePayment {
+    static final Money THIRTY = new Money(3_000, "EUR");
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    static StoreFixture store;
+
+    List<Dispute> disputes = List.of();
+    Declined refusal;
+    PaymentRead answer = shown("EUR", PaymentRead.Refunds.EXPLAINED);
+    boolean pends;
+    boolean showsNoRefund;
+    String unanswered;
+    private int reads;
+
+    final DashboardProvider provider = new DashboardProvider("overlooked-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderContract contract() {
+            var limits = new ProviderContract.TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(1), Duration.ofHours(6)),
+                    Duration.ofDays(7),
+                    Duration.ofDays(1));
+            var key = new ProviderContract.KeyPromise(
+                    ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                    32,
+                    Duration.ofDays(1),
+                    ProviderContract.Resend.REPLAYS_ACCEPTED);
+            return CONTRACT.with(key).with(limits).with(new ProviderContract.Terms(false, true, Map.of(), true));
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            reads++;
+            return new PaymentResult(
+                    answer,
+                    refunds.stream()
+                            .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
+                            .toList(),
+                    disputes);
+        }
+
+        @Override
+        public ProviderResult find(String id) {
+            if (id.equals(unanswered)) {
+                return silence();
+            }
+            return showsNoRefund ? new ProviderResult(new Declined("released"), null) : super.find(id);
+        }
+
+        @Override
+        public ProviderResult send(CallOrder order) {
+            if (pends) {
+                Refund made = make(order.providerKey().value(), order.amount().minor());
+                made.status = ReportedRefund.Status.PENDING;
+                ProviderEvent told = event(made, Form.FULL);
+                return new ProviderResult(told.meaning().apply(order), told.reply());
+            }
+            return refusal == null
+                    ? super.send(order)
+                    : new ProviderResult(refusal, new CallResult.Reply("400", null, "{}"));
+        }
+    };
+    final OnePayment books = new OnePayment(store, provider).register();
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    /** Lets that many hours pass, makes the due look-ups, and returns how often the payment has been read so far. */
+    int readsAfter(int hours) {
+        String passed = " - INTERVAL " + hours + " HOUR";
+        store.asOwner("UPDATE dispute_reports SET received_at = received_at" + passed + " WHERE provider_account = '"
+                + provider.name + "'");
+        store.rows.execute(
+                "UPDATE outflows SET not_before = not_before" + passed + " WHERE payment_id = '" + provider.name + "'");
+        books.outflowCalls.lookUpDue(StoreFixture.LEDGER);
+        return reads;
+    }
+
+    static PaymentRead shown(String currency, PaymentRead.Refunds refunds) {
+        return new PaymentRead.Shown(new Money(OnePayment.CAPTURED, currency), null, false, refunds);
+    }
+
+    long failed() {
+        refusal = new Declined("card_gone");
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("failed");
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    void refundInDashboard() {
+        books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
+        books.lookUp();
+    }
+
+    Dispute dispute(Dispute.Status status) {
+        return new Dispute("dp", List.of(provider.name), status, THIRTY, null);
+    }
+
+    void hint(long totalMinor) {
+        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), new Money(totalMinor, "EUR")));
+    }
+
+    ResolutionAnswer proposeTransfer(long job) {
+        return books.resolutions.propose(
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+    }
+
+    void assertTransferIsRefused(long job, Obstacle obstacle) {
+        assertThat(proposeTransfer(job))
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(obstacle));
+    }
+
+    /** Two operators confirm the payment's outflow of that kind. */
+    void confirm(Outflow.Kind kind) {
+        overrule(Resolution.CONFIRM_OUTFLOW, kind);
+    }
+
+    void overrule(Resolution resolution, Outflow.Kind kind) {
+        var payment = new Subject.OfPayment(SHOP, provider.name);
+        Standing standing = store.resolutions.standing(payment);
+        long id = standing.outflows().stream()
+                .filter(entry -> entry.kind() == kind)
+                .findAny()
+                .orElseThrow()
+                .id();
+        var grounds = new Proposal.Grounds("the dashboard", "seen there");
+        assertThat(store.decide(
+                        new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann")))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    String turn(long job) {
+        books.turn(job);
+        return store.rows.job(job).getState();
+    }
+}

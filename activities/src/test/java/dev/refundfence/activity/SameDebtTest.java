@@ -1,0 +1,250 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.Resolutions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One debt that a refund, a transfer, an operator and the shop may each be about to pay. */
+@Tag("service")
+class SameDebtTest extends ReadablePayment {
+
+    @Test
+    void a_transfer_that_is_proposed_again_is_checked_again_until_two_operators_have_confirmed_it() {
+        long job = failed();
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+
+        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+        refundInDashboard();
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+
+        confirm(Outflow.Kind.TRANSFER);
+        assertThat(books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    @Test
+    void a_transfer_is_stopped_by_a_refund_that_only_its_read_shows() {
+        long job = failed();
+        provider.make(null, 2_000);
+
+        assertTransferIsRefused(job, Obstacle.REVIEW_CHANGED);
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertThat(books.entries()).containsExactly("reported 2000");
+    }
+
+    @Test
+    void the_approval_of_a_transfer_reads_the_payment_again() {
+        long job = failed();
+        var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+
+        assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.Manner.SINGLY))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("card_gone");
+    }
+
+    @Test
+    void no_transfer_is_accepted_without_a_read_that_accounts_for_the_payment() {
+        long job = failed();
+
+        for (PaymentRead useless : List.of(
+                new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy")),
+                new PaymentRead.Shown(new Money(0, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED),
+                shown("USD", PaymentRead.Refunds.EXPLAINED),
+                shown("EUR", PaymentRead.Refunds.UNEXPLAINED))) {
+            answer = useless;
+            assertTransferIsRefused(job, Obstacle.PAYMENT_UNREAD);
+        }
+        assertThat(books.entries()).isEmpty();
+    }
+
+    @Test
+    void the_shops_second_request_waits_for_an_operators_refund_and_then_finds_it_as_a_suspect() {
+        failed();
+        refusal = null;
+        long operators = books.askAsOperator(3_000);
+        long shops = books.accept(3_000);
+
+        assertThat(List.of(turn(shops), turn(operators), turn(shops)))
+                .containsExactly("ready", "succeeded", "manual_review");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void an_operators_failed_refund_is_not_paid_by_a_transfer_after_the_shops_earlier_request_was_paid() {
+        failed();
+        long shops = books.accept(3_000);
+        long operators = books.askAsOperator(3_000);
+        assertThat(turn(operators)).isEqualTo("failed");
+        store.rows.sendsWereBegun(operators, "2 HOUR");
+        refusal = null;
+        assertThat(turn(shops)).isEqualTo("succeeded");
+
+        assertTransferIsRefused(operators, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void already_paid_is_refused_if_its_read_shows_that_the_suspect_has_come_back() {
+        long job = failed();
+        refundInDashboard();
+        provider.refunds.getFirst().status = Status.FAILED;
+        long suspect = store.standing(job).suspects().getFirst().id();
+
+        assertThat(books.resolutions.propose(
+                        store.proposal(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspect)),
+                        Resolutions.Manner.SINGLY))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    @Test
+    void money_that_leaves_after_a_transfer_is_a_case_if_it_is_a_dispute_or_has_the_same_amount() {
+        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+        books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        refundInDashboard();
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+
+        assertThat(books.cases()).containsExactly("paid_twice", "paid_twice");
+    }
+
+    @Test
+    void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+        assertThat(books.accept(3_000)).as("refused").isZero();
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+        turn(books.askAsOperator(3_000));
+
+        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void money_that_was_known_before_a_refusal_is_no_suspect_of_the_request_for_the_rest() {
+        refundInDashboard();
+        assertThat(books.accept(10_000)).as("refused").isZero();
+
+        assertThat(turn(books.accept(7_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_transfer_is_refused_if_the_read_shows_a_won_dispute_as_open_again() {
+        long job = failed();
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+        answer =
+                new PaymentRead.Shown(new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.Refunds.EXPLAINED);
+
+        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+    }
+
+    @Test
+    void an_outflow_that_has_closed_one_refund_and_is_booked_as_another_is_a_case() {
+        long first = books.accept(3_000);
+        long second = books.accept(3_000);
+        refundInDashboard();
+        assertThat(List.of(turn(first), turn(second))).containsOnly("manual_review");
+        long outflow = store.standing(first).suspects().getFirst().id();
+
+        books.resolve(first, Resolution.ALREADY_PAID, Details.ofOutflow(outflow));
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void one_operator_cannot_book_an_outflow_that_only_a_file_has_tied_to_the_refund() {
+        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        long job = books.accept(3_000);
+        turn(job);
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(books.source(), new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
+        confirm(Outflow.Kind.REFUND);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+
+        assertThat(books.resolutions.propose(
+                        store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("other", null)),
+                        Resolutions.Manner.SINGLY))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    @Test
+    void an_operators_refund_goes_to_review_if_the_shops_second_request_was_paid_before_it() {
+        failed();
+        refusal = null;
+        turn(books.accept(2_500));
+        long operators = books.askAsOperator(3_000);
+        assertThat(turn(operators)).isEqualTo("manual_review");
+
+        books.resolve(operators, Resolution.BOTH_OWED, Details.NONE);
+
+        assertThat(turn(operators)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_refund_that_operators_have_dismissed_without_a_proof_stops_a_send_whose_read_lists_it() {
+        provider.make(null, 3_000);
+        long job = books.accept(3_000);
+        turn(job);
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
+    @Test
+    void an_operators_refund_is_a_suspect_although_it_was_asked_for_before_the_shops_refund_failed() {
+        long operators = books.askAsOperator(3_000);
+        failed();
+        refusal = null;
+        assertThat(turn(operators)).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALREADY_PAID, failed, [not_paid_after_all]", "CONFIRM_SUCCEEDED, returned, []"})
+    void an_outflow_that_operators_have_closed_a_refund_with_is_polled(
+            Resolution resolution, String state, String cases) {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        var suspect = store.standing(job).suspects().getFirst();
+        books.resolve(
+                job,
+                resolution,
+                resolution == Resolution.ALREADY_PAID
+                        ? Details.ofOutflow(suspect.id())
+                        : Details.booking(suspect.reference(), null));
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(state);
+        assertThat(books.cases()).hasToString(cases);
+    }
+}

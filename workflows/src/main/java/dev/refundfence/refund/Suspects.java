@@ -1,0 +1,105 @@
+package dev.refundfence.refund;
+
+import dev.refundfence.refund.PaymentBooks.Answer;
+import dev.refundfence.refund.PaymentBooks.Refund;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/outflows.md). Pure and immutable. */
+public final class Suspects {
+
+    private final PaymentBooks books;
+    private final List<Refund> refunds;
+    private final Refund refund;
+    private final List<Answer> owed;
+
+    /** {@code owed}: this refund's answers "both are owed". */
+    Suspects(PaymentBooks books, List<Refund> refunds, Refund refund, List<Answer> owed) {
+        this.books = books;
+        this.refunds = refunds;
+        this.refund = refund;
+        this.owed = owed;
+    }
+
+    /** The confirmed outflows that may have paid this refund's debt, so that a person must look before it is sent. */
+    public List<Outflow> ofSend() {
+        // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
+        boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
+        // A refusal at acceptance is often caused by money that was known by then, and the next request is for the
+        // rest.
+        Instant firstAsked = refunds.stream()
+                .filter(other -> other.id() == refund.id() || other.mayBeAskedAgain())
+                .map(Refund::acceptedAt)
+                .min(Comparator.naturalOrder())
+                .orElse(refund.acceptedAt());
+        return ofTransfer().stream()
+                .filter(outflow -> mayBeRepeated
+                        || books.counted(outflow) == refund.amountMinor()
+                        || !PaymentBooks.isBefore(outflow.countedAt(), firstAsked))
+                .toList();
+    }
+
+    /** The confirmed outflows that may have paid the debt of a refund that the provider has not paid. */
+    public List<Outflow> ofTransfer() {
+        return books.irregular()
+                .filter(Outflow::isConfirmed)
+                .filter(outflow -> owed.stream()
+                        .noneMatch(answer -> Objects.equals(answer.outflowId(), outflow.id())
+                                && !PaymentBooks.isBefore(answer.at(), Objects.requireNonNull(outflow.countedAt()))))
+                .toList();
+    }
+
+    /**
+     * The refunds that are paid or may be, and were accepted after this one or after the one that it may replace. Somebody may have
+     * asked for the same debt again.
+     */
+    public List<Refund> laterRefunds() {
+        long first = books.firstOfItsDebt(refund);
+        List<Refund> replacements = openReplacements();
+        return refunds.stream()
+                .filter(other -> (other.id() > first && other.id() != refund.id()) || replacements.contains(other))
+                .filter(other -> !other.state().isClosed() || other.isToldPaid())
+                .filter(other -> !isAlsoOwed(other))
+                .toList();
+    }
+
+    /** The outflows of which operators may say that they have paid this refund's debt. */
+    public List<Outflow> mayHavePaid() {
+        return Stream.concat(
+                        ofTransfer().stream(), laterRefunds().stream().flatMap(later -> books.paying(later).stream()))
+                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The open refunds that operators may have asked for in place of a failed one, and that have no outflow yet. This refund may be the
+     * caller's own second request for that debt, so it waits for them. Of two such refunds the earlier goes first.
+     */
+    public List<Refund> openReplacements() {
+        // Begin-call locks no payment, so it can see a success before its outflow.
+        return refunds.stream()
+                .filter(other -> !other.state().isClosed() || other.state() == RefundState.SUCCEEDED)
+                .filter(other -> other.id() != refund.id()
+                        && books.mayReplaceAnother(other)
+                        && books.paying(other).isEmpty())
+                .filter(other -> other.id() < refund.id() || !books.mayReplaceAnother(refund))
+                .filter(other -> !isAlsoOwed(other))
+                .toList();
+    }
+
+    /** If an operator may have asked for it in place of an unpaid refund: those that were asked for in between, and were sent or paid. */
+    public List<Refund> paidInBetween() {
+        return laterRefunds().stream()
+                .filter(other -> other.id() < refund.id() && !books.mayReplaceAnother(other))
+                .filter(other -> other.sent() || other.isToldPaid())
+                .toList();
+    }
+
+    private boolean isAlsoOwed(Refund other) {
+        return owed.stream().anyMatch(answer -> Objects.equals(answer.laterRefundId(), other.id()));
+    }
+}
