@@ -273,7 +273,7 @@ CREATE TABLE suspect_answers (
 CREATE INDEX ix_suspect_answers_payment ON suspect_answers (scope, payment_id);
 
 -- What providers reported of disputes: the newest report of each status, in whatever order they came.
--- The amount is null if the report had none; reported_at is by the provider's clock.
+-- The amount is null if the report had none; reported_at is by the provider's clock for an event, and by ours for a read.
 CREATE TABLE dispute_reports (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,

@@ -14,6 +14,7 @@ import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +57,8 @@ class OverlookedMoneyTest extends ReadablePayment {
 
         assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
         assertThat(books.lookUp()).isFalse();
+        assertThat(decide(Resolution.CONFIRM_OUTFLOW, Outflow.Kind.UNEXPLAINED))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
     }
 
     @Test

@@ -159,6 +159,10 @@ abstract class ReadablePayment {
     }
 
     void overrule(Resolution resolution, Outflow.Kind kind) {
+        assertThat(decide(resolution, kind)).isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    ResolutionAnswer decide(Resolution resolution, Outflow.Kind kind) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         Standing standing = store.resolutions.standing(payment);
         long id = standing.outflows().stream()
@@ -167,9 +171,8 @@ abstract class ReadablePayment {
                 .orElseThrow()
                 .id();
         var grounds = new Proposal.Grounds("the dashboard", "seen there");
-        assertThat(store.decide(
-                        new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann")))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+        return store.decide(
+                new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann"));
     }
 
     String turn(long job) {

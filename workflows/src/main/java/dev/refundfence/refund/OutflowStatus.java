@@ -181,7 +181,7 @@ public record OutflowStatus(
 
     /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again. */
     public OutflowStatus noRefund() {
-        return overruled && state == State.CONFIRMED ? with(null) : NONE;
+        return overruled && state == State.CONFIRMED && proven != Status.PENDING ? with(null) : NONE;
     }
 
     /** After a look-up without an answer, or where none is possible. */

@@ -202,6 +202,8 @@ class OutflowStatusTest {
 
         assertThat(revived.state()).isEqualTo(REPORTED);
         assertThat(revived.noRefund()).isEqualTo(NONE);
+        assertThat(NONE.proven(PENDING, false, true, START).booked(START).noRefund())
+                .isEqualTo(NONE);
         assertThat(NONE.overruledAs(CONFIRMED).noRefund().state()).isEqualTo(CONFIRMED);
     }
 

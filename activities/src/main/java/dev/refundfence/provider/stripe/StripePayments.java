@@ -64,7 +64,7 @@ final class StripePayments {
 
     /**
      * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds only if their total is not the known one. {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     * the refunds unless their total is the known one and cannot include a released rest. {@code get} requests a path. {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
         StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
@@ -259,7 +259,7 @@ final class StripePayments {
                 && listed.getLast().string("id").equals(refund.id());
     }
 
-    /** Empty if Stripe will not tell. The permission for this request is optional, so a refusal must not stop sends. */
+    /** Empty if Stripe will not tell. The permission for this request is optional, so the entry then counts as a refund. */
     private String reportingCategory(String transaction) throws NoAnswerException {
         if (!StripeBody.ID.matcher(transaction).matches()) {
             return "";

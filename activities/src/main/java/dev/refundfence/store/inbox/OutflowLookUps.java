@@ -252,7 +252,9 @@ public final class OutflowLookUps {
         Duration retryAfter = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
         write(claim, retryAfter, contract, locked -> {
             Outflow outflow = locked.outflow();
-            if (outcome instanceof ProviderOutcome.Failed) {
+            // A look-up by our key may have found another refund.
+            if (outcome instanceof ProviderOutcome.Failed failed
+                    && outflow.reference().equals(failed.providerRefundId())) {
                 return outflow.status().shown(ReportedRefund.Status.FAILED, true, contract, locked.now());
             }
             if (outcome instanceof ProviderOutcome.Declined) {
@@ -293,6 +295,7 @@ public final class OutflowLookUps {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
         boolean givenUp = !status.needsLookUp()
+                && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
                 pointless || givenUp ? null : status.pause(countedAt, contract.timeLimits(), outflow.now()),

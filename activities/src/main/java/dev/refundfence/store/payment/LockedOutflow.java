@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
@@ -299,7 +300,15 @@ public final class LockedOutflow {
                         .andExists(DSL.selectOne()
                                 .from(booked)
                                 .where(booked.SCOPE.eq(OUTFLOWS.SCOPE), booked.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
-                                .and(booked.BOOKED_AT.gt(OUTFLOWS.COUNTED_AT))))
+                                .and(booked.BOOKED_AT.gt(OUTFLOWS.COUNTED_AT)))
+                        // It must stay a suspect of the refunds that were asked for since.
+                        .andNotExists(DSL.selectOne()
+                                .from(REFUND_JOBS)
+                                .where(
+                                        REFUND_JOBS.SCOPE.eq(OUTFLOWS.SCOPE),
+                                        REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                                .and(REFUND_JOBS.CREATED_AT.gt(OUTFLOWS.COUNTED_AT))))
                 .orElse(now);
     }
 

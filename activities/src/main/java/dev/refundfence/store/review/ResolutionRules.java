@@ -296,6 +296,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private static boolean changes(Resolution resolution, Outflow outflow) {
+        // A read has named that money, so confirming it would count it twice.
+        if (outflow.kind() == Kind.UNEXPLAINED
+                && !outflow.counts()
+                && !outflow.status().overruled()) {
+            return false;
+        }
         return outflow.status().isInDoubt()
                 || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.counts());
     }
