@@ -162,7 +162,11 @@ CREATE TABLE payments (
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed what was captured. Money that is gone already is booked even then.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
+    -- The flag that stops refunds, which the caller can set and clear, and the provider's word that a dispute is open.
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
+    dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- When a request of the caller was first refused without being stored, so that the caller may still repeat it.
+    deferred_at         DATETIME(6)  NULL,
     -- The part of outside_minor that nobody has confirmed yet.
     reported_minor      BIGINT       NOT NULL DEFAULT 0,
     -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.
@@ -176,7 +180,7 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-CREATE INDEX ix_payments_disputed ON payments (disputed, provider);
+CREATE INDEX ix_payments_disputed ON payments (disputed, dispute_open, provider);
 
 -- One movement of money to a customer, whoever caused it (docs/outflows.md). This is a refund's business row: it is
 -- booked in the transaction that ends the refund. Whoever changes a row then recounts its payment under that one's lock.
@@ -212,11 +216,15 @@ CREATE TABLE outflows (
     first_denied_at     DATETIME(6)  NULL,
     overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
 
+    -- Whether operators have ever decided on it or relied on it. It is then polled, even after a proof.
+    watched             BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The fence of its look-ups: each claim and each change raises attempt. not_before is the provider's Retry-After.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_look_up_at     DATETIME(6)  NULL,
     not_before          DATETIME(6)  NULL,
 
+    -- A time by which the provider had made it; null if it does not say. A late report makes this earlier than counted_at.
+    made_by             DATETIME(6)  NULL,
     counted_at          DATETIME(6)  NULL,
     confirmed_at        DATETIME(6)  NULL,
     -- When its refund succeeded under this id. At most one outflow of a refund has this time.

@@ -1,10 +1,13 @@
 package dev.refundfence.activity;
 
+import static dev.refundfence.store.inbox.OutflowLookUps.NO_WAY;
+
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentQuery;
@@ -32,8 +35,6 @@ public final class OutflowCalls {
 
     // Small, so that a new webhook does not wait for a long page.
     private static final int PAGE = 10;
-
-    private static final ProviderOutcome NO_WAY = new ProviderOutcome.Unknown("nothing_to_look_up_by");
 
     private final OutflowLookUps lookUps;
     private final EvidenceInbox inbox;
@@ -173,7 +174,12 @@ public final class OutflowCalls {
         Payment.At at = payment.at();
         PaymentResult result = new PaymentReader(providers, inbox)
                 .read(new PaymentQuery(
-                        at.provider(), at.account(), at.providerPaymentId(), payment.captured(), null, null));
+                        at.provider(),
+                        at.account(),
+                        at.providerPaymentId(),
+                        new Money(0, payment.captured().currency()),
+                        null,
+                        null));
         if (!(result.read() instanceof PaymentRead.Shown shown)) {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }

@@ -43,8 +43,7 @@ public final class PaymentReader {
         }
         inbox.storeListed(query.provider(), query.account(), result.refunds());
         // The refunds that this holds or frees need no waking: the sweep and their next claim find the hold.
-        var source = new EvidenceInbox.EvidenceSource(query.provider(), query.account(), false);
-        result.disputes().forEach(dispute -> inbox.store(source, dispute));
+        result.disputes().forEach(dispute -> inbox.storeShown(query.provider(), query.account(), dispute));
         return result;
     }
 

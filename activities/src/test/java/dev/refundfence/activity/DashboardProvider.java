@@ -15,6 +15,7 @@ import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ class DashboardProvider implements ProviderGateway {
         final String key;
         final long minor;
         Status status = Status.SUCCEEDED;
+        Instant madeBy;
 
         Refund(String id, String key, long minor) {
             this.id = id;
@@ -83,7 +85,8 @@ class DashboardProvider implements ProviderGateway {
 
     ProviderEvent event(String id, Refund refund, Status status, Form form) {
         Money amount = new Money(refund.minor, "EUR");
-        ReportedRefund reported = new ReportedRefund(refund.id, List.of("charge-" + name, name), amount, status);
+        ReportedRefund reported =
+                new ReportedRefund(refund.id, List.of("charge-" + name, name), amount, status, refund.madeBy);
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(form == Form.FULL ? refund.key : null, refund.id),

@@ -3,7 +3,6 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderOutcome;
@@ -16,7 +15,7 @@ import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
-import java.time.Instant;
+import dev.refundfence.store.review.Resolutions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,35 +75,6 @@ class OverlookedMoneyTest extends ReadablePayment {
 
         assertThat(turn(job)).isEqualTo("manual_review");
         assertThat(books.entries()).containsExactly("confirmed 3000");
-    }
-
-    @Test
-    void a_dispute_that_is_lost_won_and_lost_again_counts_with_its_newest_amount() {
-        Instant start = Instant.parse("2026-01-01T00:00:00Z");
-        List<String> payment = List.of(provider.name);
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start.plusSeconds(1)));
-        assertThat(books.balance().outsideMinor()).isZero();
-
-        Money less = new Money(2_000, "EUR");
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, less, start.plusSeconds(2)));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
-
-        assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
-    }
-
-    @Test
-    void a_win_that_is_not_dated_after_the_loss_causes_a_read_which_decides() {
-        Instant second = Instant.parse("2026-01-01T00:00:00Z");
-        List<String> payment = List.of(provider.name);
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second));
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
-
-        disputes = List.of(new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second.plusSeconds(5)));
-        books.lookUp();
-
-        assertThat(books.balance().outsideMinor()).isZero();
     }
 
     @Test
@@ -173,21 +143,6 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void an_open_dispute_is_read_once_in_each_interval_until_it_ends() {
-        long job = books.accept(3_000);
-        disputes = List.of(dispute(Dispute.Status.OPEN));
-        books.inbox.store(books.source(), disputes.getFirst());
-
-        assertThat(List.of(readsAfter(5), readsAfter(2), readsAfter(5))).containsExactly(0, 1, 1);
-        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
-
-        disputes = List.of(dispute(Dispute.Status.WON));
-        assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(2, 2);
-        assertThat(turn(job)).isEqualTo("succeeded");
-        assertThat(books.entries()).isEmpty();
-    }
-
-    @Test
     void a_reported_return_that_operators_have_overruled_is_still_looked_up() {
         long job = books.accept(3_000);
         turn(job);
@@ -198,21 +153,6 @@ class OverlookedMoneyTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(store.rows.job(job).getState()).isEqualTo("returned");
-    }
-
-    @Test
-    void a_loss_that_undoes_a_win_causes_a_read_because_it_may_be_from_a_slow_one() {
-        Instant start = Instant.parse("2026-01-01T00:00:00Z");
-        List<String> payment = List.of(provider.name);
-        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start));
-        books.inbox.store(
-                books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start.plusSeconds(1)));
-        disputes = List.of(new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start.plusSeconds(5)));
-
-        books.lookUp();
-
-        assertThat(books.balance().outsideMinor()).isZero();
-        assertThat(books.lookUp()).isFalse();
     }
 
     @Test
@@ -228,5 +168,114 @@ class OverlookedMoneyTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_dashboard_refund_that_is_reported_after_our_booking_is_a_case_only_if_it_was_made_before() {
+        long job = books.accept(3_000);
+        turn(job);
+        var later = provider.make(null, 3_000);
+        later.madeBy = store.rows.job(job).getClosedAt();
+        books.tell(provider.event(later, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        var earlier = provider.make(null, 2_000);
+        earlier.madeBy = store.rows.job(job).getFirstSentAt();
+        books.tell(provider.event(earlier, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_total_that_comes_during_the_read_of_a_send_stops_it_although_it_counts_as_nothing() {
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            provider.make(null, 3_000);
+            hint(0);
+        };
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_succeeded_refund_is_a_case_while_the_provider_shows_it_as_pending_again() {
+        turn(books.accept(3_000));
+        var paid = provider.refunds.getFirst();
+        paid.status = Status.PENDING;
+        books.tell(provider.event(paid, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+
+        paid.status = Status.SUCCEEDED;
+        books.lookUp();
+
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void a_dashboard_refund_while_ours_is_pending_again_stays_a_case_when_ours_succeeds() {
+        long job = books.accept(3_000);
+        turn(job);
+        change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(books.resolutions.propose(
+                        store.proposal(
+                                job,
+                                Resolution.CONFIRM_SUCCEEDED,
+                                Details.booking(provider.refunds.getFirst().id, null)),
+                        Resolutions.Manner.SINGLY))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        refundInDashboard();
+
+        change(provider.refunds.getFirst(), Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void what_operators_have_confirmed_is_polled_after_a_proof_and_until_a_last_look_up_is_answered() {
+        var refund = provider.make(null, 3_000);
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        confirm(Outflow.Kind.REFUND);
+        books.lookUp();
+        store.rows.execute("UPDATE outflows SET counted_at = counted_at - INTERVAL 8 DAY WHERE payment_id = '"
+                + provider.name + "'");
+
+        unanswered = refund.id;
+        assertThat(books.lookUp()).isTrue();
+        unanswered = null;
+        assertThat(List.of(books.lookUp(), books.lookUp())).containsExactly(true, false);
+    }
+
+    @Test
+    void a_hint_of_pending_outlasts_a_success_that_may_be_older() {
+        long job = books.accept(3_000);
+        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        ours.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_refund_that_was_proven_pending_is_not_taken_for_a_released_rest_later() {
+        var refund = provider.make(null, 3_000);
+        change(refund, Status.PENDING);
+
+        showsNoRefund = true;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    private void change(DashboardProvider.Refund refund, Status status) {
+        refund.status = status;
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUp();
     }
 }

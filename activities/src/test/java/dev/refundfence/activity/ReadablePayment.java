@@ -43,6 +43,9 @@ abstract class ReadablePayment {
     boolean pends;
     boolean showsNoRefund;
     String unanswered;
+    /** Runs once, when the next read has got its answer and has not returned it. */
+    Runnable duringRead = () -> {};
+
     private int reads;
 
     final DashboardProvider provider = new DashboardProvider("overlooked-" + NUMBER.incrementAndGet()) {
@@ -64,12 +67,15 @@ abstract class ReadablePayment {
         @Override
         public PaymentResult readPayment(PaymentQuery query) {
             reads++;
-            return new PaymentResult(
+            var result = new PaymentResult(
                     answer,
                     refunds.stream()
                             .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
                             .toList(),
                     disputes);
+            duringRead.run();
+            duringRead = () -> {};
+            return result;
         }
 
         @Override

@@ -8,19 +8,24 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One debt that a refund, a transfer, an operator and the shop may each be about to pay. */
 @Tag("service")
@@ -120,16 +125,65 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
-    void money_that_leaves_after_a_transfer_is_a_case_if_it_is_a_dispute_or_has_the_same_amount() {
+    void any_money_that_leaves_after_a_transfer_is_a_case() {
         books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
         books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
         books.lookUp();
-        assertThat(books.cases()).isEmpty();
-
-        refundInDashboard();
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
 
         assertThat(books.cases()).containsExactly("paid_twice", "paid_twice");
+    }
+
+    @Test
+    void so_is_a_dispute_that_is_lost_after_a_transfer_that_closed_no_refund() {
+        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
+        store.decide(new Proposal(
+                payment,
+                store.resolutions.standing(payment).version(),
+                Resolution.RECORD_TRANSFER,
+                Details.booking(null, 3_000L),
+                new Proposal.Grounds("the bank", "sent there"),
+                "ann"));
+        assertThat(books.cases()).isEmpty();
+
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_dismissed_refund_is_a_suspect_while_the_provider_shows_it_as_pending() {
+        var pending = provider.make(null, 3_000);
+        pending.status = Status.PENDING;
+        books.tell(provider.event(pending, DashboardProvider.Form.FULL));
+        books.lookUp();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        pending.status = Status.SUCCEEDED;
+        pending.madeBy = store.rows.job(job).getCreatedAt();
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_request_that_was_told_to_come_again_and_an_operators_refund_are_not_both_sent(boolean operatorFirst) {
+        var line = new ReportedRefund("re-false", List.of(provider.name), new Money(9_000, "EUR"), Status.SUCCEEDED);
+        books.importLine(line);
+        assertThat(books.accept(3_000)).as("balance_undecided").isZero();
+        books.lookUp();
+        assertThat(turn(operatorFirst ? books.askAsOperator(3_000) : books.accept(3_000)))
+                .isEqualTo("succeeded");
+
+        assertThat(turn(operatorFirst ? books.accept(3_000) : books.askAsOperator(3_000)))
+                .isEqualTo("manual_review");
     }
 
     @Test
@@ -246,5 +300,22 @@ class SameDebtTest extends ReadablePayment {
 
         assertThat(store.rows.job(job).getState()).isEqualTo(state);
         assertThat(books.cases()).hasToString(cases);
+    }
+
+    @Test
+    void a_refund_is_not_sent_after_one_that_an_operator_asked_for_while_it_waited() {
+        long shops = books.accept(3_000);
+        assertThat(turn(books.askAsOperator(3_000))).isEqualTo("succeeded");
+
+        assertThat(turn(shops)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_send_waits_if_its_read_says_something_new_about_a_dismissed_refund() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        provider.refunds.getFirst().status = Status.PENDING;
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
     }
 }

@@ -224,8 +224,7 @@ final class Judge {
 
     private void compare(String rule, Books books, List<Case> cases) {
         for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
-            String difference =
-                    cases.stream().anyMatch(open -> request.key.equals(open.key())) ? null : difference(request);
+            String difference = cases.stream().anyMatch(open -> isAbout(open, request)) ? null : difference(request);
             if (difference != null) {
                 broken(rule + "a refund " + request.heard.words + ", but " + difference, request.key);
             }
@@ -244,6 +243,13 @@ final class Judge {
         if (books.reserved() != 0) {
             broken(rule + "money stays reserved", euros(books.reserved()));
         }
+    }
+
+    // The doubt about an outflow that has paid it another way is listed with that outflow's own refund, or with the
+    // payment.
+    private static boolean isAbout(Case open, Request request) {
+        return request.key.equals(open.key())
+                || (request.heard == Heard.PAID_ANOTHER_WAY && open.reason().equals("hint_unproven"));
     }
 
     /** How the truth differs from what the caller heard last; null if it does not. */

@@ -309,8 +309,9 @@ final class Provider {
                 total ? Form.TOTAL : thin ? Form.THIN : Form.WHOLE,
                 refunded() + released(),
                 truth.now);
-        // No file shows that a dispute was won, so that webhook is only ever late.
-        if (webhookMode.equals("late") || (webhookMode.equals("lost") && isDispute && status == Status.FAILED)) {
+        // No file shows that a dispute is over. So a win is only ever late, and so is a loss that no read can find.
+        boolean irreplaceable = isDispute && (status == Status.FAILED || (!isStripe && payout.toldAt > 0));
+        if (webhookMode.equals("late") || (webhookMode.equals("lost") && irreplaceable)) {
             late.add(webhook);
         } else if (!webhookMode.equals("lost")) {
             prompt.add(webhook);

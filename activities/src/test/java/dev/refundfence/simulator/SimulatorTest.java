@@ -125,6 +125,9 @@ class SimulatorTest {
                         String shortest = "seed " + seed + ": " + simulator.shrink(result);
                         System.out.println(shortest);
                         violations.put(result.symptom(), shortest);
+                    } else if (result.violation() != null) {
+                        System.out.println("seed " + seed + " too: " + result.symptom() + "\n  -Dsimulator.story="
+                                + result.story());
                     }
                     if ((seed - from + 1) % 1_000 == 0) {
                         System.out.printf("%d stories, %d symptoms%n", seed - from + 1, violations.size());

@@ -80,6 +80,9 @@ record Story(
         if (isUnpaid() && standing.outflows().stream().anyMatch(own -> own.state() != Outflow.State.REVERSED)) {
             return "Money was reported for this refund all the same, so the customer may have it.";
         }
+        if (standing.suspects().stream().anyMatch(suspect -> suspect.state() == Outflow.State.REVERSED)) {
+            return "The provider still shows money of this payment that operators have dismissed, so the customer may get that.";
+        }
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty()
                 ? ""
                 : "Other money from the same payment may have paid it already.";

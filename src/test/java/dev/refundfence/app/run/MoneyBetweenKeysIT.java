@@ -218,6 +218,8 @@ class MoneyBetweenKeysIT {
 
         assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 payment_disputed");
         payment.dispute("closed", "lost");
+        // The event is dated before the last read, so another read must confirm it.
+        payment.awaitRest();
         assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 may_be_paid");
 
         ends(payment, "transfer refused", "Stripe moved [], refunded 0, outside 8400, refundable 0");

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             if (proposed || outflow.status().isOverdue()) {
                 CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
-            } else if (excess <= 0 && outflow.isConfirmed() && outflow.pays() == null) {
-                refunds.reversed().stream()
-                        .filter(refund -> hasOvertaken(outflow, refund))
-                        .findFirst()
-                        .ifPresent(refund -> cases.add(
-                                new Case(CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), "")));
+            } else if (excess <= 0 && outflow.isConfirmed() && outflow.pays() == null && !isOpenDispute(outflow)) {
+                overlap(outflow).ifPresent(cases::add);
             }
         }
         if (excess > 0) {
@@ -47,24 +44,45 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return cases;
     }
 
-    /** Whether it would have stopped the send or the transfer of this paid refund, but came too late for that. */
-    private boolean hasOvertaken(Outflow outflow, Refund refund) {
+    private static boolean isOpenDispute(Outflow outflow) {
+        return outflow.kind() == Kind.DISPUTE && outflow.status().proven() == ReportedRefund.Status.PENDING;
+    }
+
+    /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
+    private Optional<Case> overlap(Outflow outflow) {
         Instant learnt = Objects.requireNonNull(outflow.countedAt());
-        if (!refund.isToldPaid() || learnt.isBefore(refund.acceptedAt())) {
-            return false;
+        for (Refund refund : refunds.reversed()) {
+            if (refund.isToldPaid() && !learnt.isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
+                return Optional.of(
+                        new Case(CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), ""));
+            }
         }
+        // Such a transfer names no debt, and may be recorded long after it was made.
+        boolean besideTransfer = outflow.kind() != Kind.TRANSFER
+                && books.outflows().stream()
+                        .anyMatch(
+                                other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null);
+        return besideTransfer
+                ? Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), ""))
+                : Optional.empty();
+    }
+
+    private boolean hasOvertaken(Outflow outflow, Refund refund) {
         Booking booking = refund.booking();
-        boolean overlaps;
-        if (outflow.kind() == Kind.DISPUTE) {
-            // A dispute takes weeks, and a customer who waits for a refund often disputes that very amount.
-            overlaps = outflow.status().proven() != ReportedRefund.Status.PENDING;
-        } else {
-            // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
-            overlaps = booking == null ? books.counted(outflow) == refund.amountMinor() : learnt.isBefore(booking.at());
-        }
+        // A dispute takes weeks, and a transfer may be recorded long after it was made.
+        // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
+        boolean overlaps = outflow.kind() == Kind.DISPUTE
+                || outflow.kind() == Kind.TRANSFER
+                || booking == null
+                || outflow.leftBefore(booking.at())
+                || books.paying(refund).stream()
+                        .anyMatch(own -> own.isConfirmed()
+                                && (own.status().proven() == ReportedRefund.Status.PENDING
+                                        || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt()))));
         return overlaps
                 && answers.stream()
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
+                        .filter(answer -> answer.paid() || answer.knew(outflow))
                         .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && booking == null));
     }
 
@@ -82,13 +100,22 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         if (booking != null) {
             boolean asTold = books.isBooked(only)
                     && (only.amount() == null || booking.moved().equals(only.amount()));
-            return asTold && !mayBeMistyped(only) ? null : CaseReason.BOOKING_DIFFERS;
+            if (!asTold || mayBeMistyped(only)) {
+                return CaseReason.BOOKING_DIFFERS;
+            }
+            return isPendingAgain(only) ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         boolean own = Objects.equals(only.pays(), refund.id());
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || covers(only) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (covers(only) && !isPendingAgain(only)) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+    }
+
+    /** Whether the provider shows it as pending, and no operators have relied on it in that state. */
+    private static boolean isPendingAgain(Outflow paid) {
+        return paid.status().proven() == ReportedRefund.Status.PENDING
+                && !paid.status().overruled();
     }
 
     /** Whether only operators have named it, while the provider names another id for the same refund. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the provider's id of the dispute, at most 255 characters
  * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters
  * @param amount what is disputed, above zero; null if unknown, which counts as the whole payment
- * @param reportedAt an event's time by the provider's clock, or a read's by ours; null if unknown
+ * @param reportedAt an event's time by the provider's clock; null if unknown, and in the answer to a read
  */
 public record Dispute(
         String id,

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param pays the row id of the refund that it pays; null if none
  * @param assigned whether it was made outside, and an operator has said that it pays that refund
  * @param amount as reported; null if unknown
+ * @param watched whether operators have ever decided on it, or closed a refund with it
+ * @param madeBy a time by which the provider had made it; null if unknown
  * @param countedAt since when it counts; null if it never did
- * @param confirmedAt when it was last confirmed; null if never
+ * @param confirmedAt when it was last confirmed, or last succeeded after being pending; null if never
  */
 public record Outflow(
         long id,
@@ -23,6 +25,8 @@ public record Outflow(
         @Nullable Money amount,
         OutflowStatus status,
         Source source,
+        boolean watched,
+        @Nullable Instant madeBy,
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
 
@@ -106,9 +110,25 @@ public record Outflow(
         return state() == State.CONFIRMED;
     }
 
+    /** Whether we had heard of it, or the provider had made it, before that time. */
+    boolean leftBefore(Instant time) {
+        return PaymentBooks.isBefore(countedAt, time) || PaymentBooks.isBefore(madeBy, time);
+    }
+
+    /** Whether operators have dismissed it, and the provider has since said something that is not looked up yet. */
+    boolean isDismissedButInDoubt() {
+        OutflowStatus.Doubt doubt = status.doubt();
+        return !counts() && status.overruled() && doubt != null && !doubt.refutable() && status.isInDoubt();
+    }
+
+    /** Whether operators have dismissed this refund although the provider may still pay it. */
+    boolean isDismissedButPending() {
+        return kind == Kind.REFUND && !counts() && status.proven() == ReportedRefund.Status.PENDING;
+    }
+
     /** Whether the provider has more to tell. What operators have confirmed or relied on is polled, because it may have come back unreported. */
     public boolean needsLookUp() {
-        return status.needsLookUp() || (kind != Kind.TRANSFER && counts() && status.overruled());
+        return status.needsLookUp() || (kind != Kind.TRANSFER && counts() && watched);
     }
 
     /** What a decision about it rests on. */
@@ -123,7 +143,7 @@ public record Outflow(
 
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
-        String of = amount == null ? "" : " of " + amount;
+        String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }
 }

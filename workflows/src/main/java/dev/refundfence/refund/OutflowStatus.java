@@ -94,12 +94,11 @@ public record OutflowStatus(
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
     public OutflowStatus hinted(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
-        // A bank transfer that comes back can make a succeeded refund pending again, and fail it weeks later.
+        // A bank transfer that comes back makes a succeeded refund pending again, and we may not know of the success
+        // yet.
         boolean agrees = says == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED
-                        && says != Status.UNKNOWN
-                        && !(says == Status.PENDING && proven == Status.SUCCEEDED);
+                : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven != null);
         if (agrees) {
             return this;
         }
@@ -133,7 +132,9 @@ public record OutflowStatus(
         boolean stands = overruled && shown == proven;
         boolean mayBeNewer = !failed
                 && doubt != null
-                && (doubt.says() == Status.FAILED || doubt.says() == Status.UNKNOWN || isPendingAgain());
+                && (doubt.says() == Status.FAILED
+                        || doubt.says() == Status.UNKNOWN
+                        || (doubt.says() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators may have seen a return that is newer than this first proof.
         if (overruled && state == State.REVERSED && proven == null && !failed) {
             return new OutflowStatus(
@@ -179,9 +180,12 @@ public record OutflowStatus(
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
-    /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again. */
-    public OutflowStatus noRefund() {
-        return overruled && state == State.CONFIRMED && proven != Status.PENDING ? with(null) : NONE;
+    /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again, and an earlier proof stands. */
+    public OutflowStatus noRefund(Instant now) {
+        if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
+            return proven(Status.SUCCEEDED, true, true, now).with(null);
+        }
+        return overruled && state == State.CONFIRMED ? with(null) : NONE;
     }
 
     /** After a look-up without an answer, or where none is possible. */

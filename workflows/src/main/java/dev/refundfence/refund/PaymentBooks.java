@@ -4,11 +4,13 @@ import dev.refundfence.refund.Outflow.Kind;
 import dev.refundfence.refund.Outflow.State;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,12 @@ public final class PaymentBooks {
             @Nullable Long outflowId,
             @Nullable Long laterRefundId,
             boolean paid,
-            Instant at) {}
+            Instant at) {
+        /** Whether it is about that outflow as it is now. One that has begun to count again is new to the operators. */
+        boolean knew(Outflow outflow) {
+            return Objects.equals(outflowId, outflow.id()) && !at.isBefore(Objects.requireNonNull(outflow.countedAt()));
+        }
+    }
 
     /**
      * The payment's balance.
@@ -74,7 +81,7 @@ public final class PaymentBooks {
      * @param refunded the outflows that its succeeded refunds were booked as
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
-     * @param irregular how many outflows count and are not plain or not proven, plus the operators' refunds that are open or paid, because those
+     * @param irregular how many outflows may stop a send or are not proven, plus the operators' refunds that are open or paid, because those
      *     cease to be plain when another refund fails
      */
     public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
@@ -109,14 +116,25 @@ public final class PaymentBooks {
             @Nullable Instant since) {}
 
     private final Money captured;
+    private final @Nullable Instant deferredAt;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
     private final List<Answer> answers;
     private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
 
-    /** Each list has the oldest first. */
-    public PaymentBooks(Money captured, List<Refund> refunds, List<Outflow> outflows, List<Answer> answers) {
+    /**
+     * Each list has the oldest first.
+     *
+     * @param deferredAt when a request of the caller was first refused without being stored; null if none was
+     */
+    public PaymentBooks(
+            Money captured,
+            @Nullable Instant deferredAt,
+            List<Refund> refunds,
+            List<Outflow> outflows,
+            List<Answer> answers) {
         this.captured = captured;
+        this.deferredAt = deferredAt;
         this.outflows = List.copyOf(outflows);
         this.answers = List.copyOf(answers);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
@@ -165,19 +183,32 @@ public final class PaymentBooks {
                 && paying(refund).size() == 1;
     }
 
-    /** Whether an operator may have asked for the debt of an unpaid refund, before or after that one, for which the caller may ask again too. */
+    /** Whether an operator may have asked for the debt of an unpaid or deferred request, before or after that one, for which the caller may ask again too. */
     boolean mayReplaceAnother(Refund refund) {
         return refund.byOperator()
-                && refunds.values().stream().anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain());
+                && (deferredAt != null
+                        || refunds.values().stream()
+                                .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
     }
 
-    /** The id of the earliest unpaid refund that it may replace, or else its own. */
-    long firstOfItsDebt(Refund refund) {
-        return refunds.values().stream()
-                .filter(earlier -> refund.byOperator() && earlier.id() < refund.id() && earlier.mayBeAskedAgain())
-                .mapToLong(Refund::id)
-                .findFirst()
-                .orElse(refund.id());
+    /** When this refund's debt may first have been asked for. */
+    Instant firstAsked(Refund refund) {
+        return Stream.concat(
+                        Stream.ofNullable(deferredAt),
+                        refunds.values().stream()
+                                .filter(Refund::mayBeAskedAgain)
+                                .map(Refund::acceptedAt))
+                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    /** Whether {@code other} was accepted after the refund, or after an unpaid or deferred request that the refund may replace. */
+    boolean followsItsDebt(Refund refund, Refund other) {
+        return other.id() > refund.id()
+                || (other.id() < refund.id()
+                        && refund.byOperator()
+                        && (isBefore(deferredAt, other.acceptedAt())
+                                || refunds.values().stream()
+                                        .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())));
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -222,6 +253,9 @@ public final class PaymentBooks {
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
         long taken = taken(Outflow::counts);
         long irregular = open().filter(Refund::byOperator).count()
+                + outflows.stream()
+                        .filter(outflow -> outflow.isDismissedButPending() || outflow.isDismissedButInDoubt())
+                        .count()
                 + outflows.stream()
                         .filter(outflow -> outflow.counts()
                                 && (!isPlain(outflow)
@@ -271,21 +305,14 @@ public final class PaymentBooks {
                         && !isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
-    /** The reported outflows that must be confirmed or refuted before more money leaves. */
-    public List<Outflow> awaited() {
-        return irregular()
-                .filter(outflow -> !outflow.isConfirmed() && counted(outflow) > 0)
-                .toList();
-    }
-
     /**
-     * The same before a transfer for this refund, without that transfer. It also waits for a hint that counts as nothing, because that
-     * hint's read may not be done.
+     * The outflows that must be confirmed or refuted before more money leaves. That includes a total that counts as nothing,
+     * because the sends that seem to explain it may not have been carried out.
      */
-    public List<Outflow> awaitedByTransfer(Refund refund) {
-        return irregular()
-                .filter(outflow -> !outflow.isConfirmed())
-                .filter(outflow -> outflow.kind() != Kind.TRANSFER || !Objects.equals(outflow.pays(), refund.id()))
+    public List<Outflow> awaited() {
+        return Stream.concat(
+                        outflows.stream().filter(Outflow::isDismissedButInDoubt),
+                        irregular().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
 

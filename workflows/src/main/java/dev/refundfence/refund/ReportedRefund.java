@@ -1,5 +1,6 @@
 package dev.refundfence.refund;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id; at most 255 characters
  * @param providerPaymentIds none, one or two ids of its payment, each in the form in which a payment is registered
  * @param amount null if unknown; an amount outside 1 to {@link Money#MAX_MINOR} becomes null
+ * @param madeBy a time, by the provider's clock, by which it had made the refund; null if unknown
  */
 public record ReportedRefund(
         String providerRefundId,
         List<String> providerPaymentIds,
         @Nullable Money amount,
-        Status status) {
+        Status status,
+        @Nullable Instant madeBy) {
 
     /** The length of the columns that hold the ids. */
     public static final int LONGEST_ID = 255;
@@ -29,6 +32,12 @@ public record ReportedRefund(
         if (amount != null && (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR)) {
             amount = null;
         }
+    }
+
+    /** Without a time. */
+    public ReportedRefund(
+            String providerRefundId, List<String> providerPaymentIds, @Nullable Money amount, Status status) {
+        this(providerRefundId, providerPaymentIds, amount, status, null);
     }
 
     /** What became of the refund. */

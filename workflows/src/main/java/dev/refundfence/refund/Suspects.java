@@ -3,7 +3,6 @@ package dev.refundfence.refund;
 import dev.refundfence.refund.PaymentBooks.Answer;
 import dev.refundfence.refund.PaymentBooks.Refund;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,17 +23,12 @@ public final class Suspects {
         this.owed = owed;
     }
 
-    /** The confirmed outflows that may have paid this refund's debt, so that a person must look before it is sent. */
+    /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
     public List<Outflow> ofSend() {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
         boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
-        // A refusal at acceptance is often caused by money that was known by then, and the next request is for the
-        // rest.
-        Instant firstAsked = refunds.stream()
-                .filter(other -> other.id() == refund.id() || other.mayBeAskedAgain())
-                .map(Refund::acceptedAt)
-                .min(Comparator.naturalOrder())
-                .orElse(refund.acceptedAt());
+        // A refusal at acceptance is often caused by money that was known by then.
+        Instant firstAsked = books.firstAsked(refund);
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
                         || books.counted(outflow) == refund.amountMinor()
@@ -42,14 +36,18 @@ public final class Suspects {
                 .toList();
     }
 
-    /** The confirmed outflows that may have paid the debt of a refund that the provider has not paid. */
+    /** The outflows that may have paid the debt of a refund that the provider has not paid. */
     public List<Outflow> ofTransfer() {
-        return books.irregular()
-                .filter(Outflow::isConfirmed)
-                .filter(outflow -> owed.stream()
-                        .noneMatch(answer -> Objects.equals(answer.outflowId(), outflow.id())
-                                && !PaymentBooks.isBefore(answer.at(), Objects.requireNonNull(outflow.countedAt()))))
+        Stream<Outflow> dismissed = books.outflows().stream()
+                .filter(outflow -> outflow.isDismissedButPending() && !Objects.equals(outflow.pays(), refund.id()));
+        return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
+                .filter(outflow -> owed.stream().noneMatch(answer -> answer.knew(outflow)))
                 .toList();
+    }
+
+    /** The suspects that do not count, because operators have dismissed them while the provider shows them as pending. */
+    public List<Outflow> dismissed() {
+        return ofTransfer().stream().filter(Outflow::isDismissedButPending).toList();
     }
 
     /**
@@ -57,10 +55,9 @@ public final class Suspects {
      * asked for the same debt again.
      */
     public List<Refund> laterRefunds() {
-        long first = books.firstOfItsDebt(refund);
         List<Refund> replacements = openReplacements();
         return refunds.stream()
-                .filter(other -> (other.id() > first && other.id() != refund.id()) || replacements.contains(other))
+                .filter(other -> books.followsItsDebt(refund, other) || replacements.contains(other))
                 .filter(other -> !other.state().isClosed() || other.isToldPaid())
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
@@ -91,10 +88,15 @@ public final class Suspects {
                 .toList();
     }
 
-    /** If an operator may have asked for it in place of an unpaid refund: those that were asked for in between, and were sent or paid. */
+    /**
+     * The sent or paid refunds that may have replaced this one: for a caller's refund, those that operators asked for later; for an
+     * operator's, those that the caller asked for since the request that it may replace.
+     */
     public List<Refund> paidInBetween() {
         return laterRefunds().stream()
-                .filter(other -> other.id() < refund.id() && !books.mayReplaceAnother(other))
+                .filter(other -> other.id() < refund.id()
+                        ? !books.mayReplaceAnother(other)
+                        : other.byOperator() && !refund.byOperator())
                 .filter(other -> other.sent() || other.isToldPaid())
                 .toList();
     }

@@ -201,10 +201,10 @@ class OutflowStatusTest {
         OutflowStatus revived = NONE.overruledAs(REVERSED).hinted(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
-        assertThat(revived.noRefund()).isEqualTo(NONE);
-        assertThat(NONE.proven(PENDING, false, true, START).booked(START).noRefund())
-                .isEqualTo(NONE);
-        assertThat(NONE.overruledAs(CONFIRMED).noRefund().state()).isEqualTo(CONFIRMED);
+        assertThat(revived.noRefund(START)).isEqualTo(NONE);
+        assertThat(NONE.proven(PENDING, false, true, START).noRefund(START).state())
+                .isEqualTo(CONFIRMED);
+        assertThat(NONE.overruledAs(CONFIRMED).noRefund(START).state()).isEqualTo(CONFIRMED);
     }
 
     @Test

@@ -15,9 +15,21 @@ class PaymentBooksTest {
         OutflowStatus status = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
         Money largest = new Money(Money.MAX_MINOR, "EUR");
         var line = new Outflow(
-                1, Outflow.Kind.REFUND, "re-1", null, false, largest, status, Outflow.Source.SETTLEMENT, now, null);
+                1,
+                Outflow.Kind.REFUND,
+                "re-1",
+                null,
+                false,
+                largest,
+                status,
+                Outflow.Source.SETTLEMENT,
+                false,
+                null,
+                now,
+                null);
 
-        var books = new PaymentBooks(new Money(10_000, "EUR"), List.of(), Collections.nCopies(10_000, line), List.of());
+        var books = new PaymentBooks(
+                new Money(10_000, "EUR"), null, List.of(), Collections.nCopies(10_000, line), List.of());
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }

@@ -120,6 +120,7 @@ class SendRulesTest {
         RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
         return new PaymentBooks(
                 new Money(100, "EUR"),
+                null,
                 List.of(
                         new PaymentBooks.Refund(
                                 REFUND,
@@ -158,6 +159,7 @@ class SendRulesTest {
         String digits = fact.replaceAll("\\D", "");
         Money amount = new Money(digits.isEmpty() ? 10 : Long.parseLong(digits), "EUR");
         Instant at = fact.endsWith("before") ? BEFORE : AFTER;
-        return new Outflow(id, kind, "re_" + id, pays, false, amount, status, Outflow.Source.EVENT, at, at);
+        return new Outflow(
+                id, kind, "re_" + id, pays, false, amount, status, Outflow.Source.EVENT, false, null, at, at);
     }
 }

@@ -21,7 +21,6 @@ import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -164,8 +163,7 @@ final class StripePayments {
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
         for (StripeBody item : items) {
-            // Dated now, so that a win that it shows is newer than the loss before it.
-            Dispute dispute = required(item.dispute(Instant.now()));
+            Dispute dispute = required(item.dispute(null));
             if (!item.isInquiry()) {
                 disputes.add(dispute);
             }
@@ -201,6 +199,7 @@ final class StripePayments {
         return query.amount().equals(entry)
                 || (query.key() == null
                         && entry != null
+                        && query.amount().minor() > 0
                         && entry.minor() > query.amount().minor());
     }
 

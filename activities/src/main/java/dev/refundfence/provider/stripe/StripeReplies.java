@@ -25,6 +25,7 @@ import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.StopReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -92,12 +93,14 @@ final class StripeReplies {
         if (refund == null) {
             return null;
         }
+        // Stripe tells only the second.
+        Instant madeBy = refund.madeAt() == null ? null : refund.madeAt().plusMillis(999);
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(refund.providerKey(), refund.id()),
                 order -> toEvent(order, refund),
                 object.reply("no_status", hint),
-                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state()));
+                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), madeBy));
     }
 
     /** Interprets the reply to a request for any refund by its id. */

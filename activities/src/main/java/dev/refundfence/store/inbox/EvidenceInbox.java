@@ -41,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -258,11 +259,24 @@ public final class EvidenceInbox {
 
     /** Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent. */
     public DisputeAnswer store(EvidenceSource source, Dispute dispute) {
+        return store(
+                source.provider(),
+                source.account(),
+                dispute,
+                payment -> Disputes.store(transactions, payment, dispute));
+    }
+
+    /** The same for a dispute that a read of its payment has just shown, which is newer than all other reports. */
+    public DisputeAnswer storeShown(String provider, String account, Dispute dispute) {
+        return store(provider, account, dispute, payment -> Disputes.storeShown(transactions, payment, dispute));
+    }
+
+    private DisputeAnswer store(String provider, String account, Dispute dispute, Predicate<Payment.At> apply) {
         boolean applied = false;
         List<Long> wake = new ArrayList<>();
         for (String id : dispute.providerPaymentIds()) {
-            Payment.At payment = new Payment.At(source.provider(), source.account(), id);
-            applied |= Disputes.store(transactions, payment, dispute);
+            Payment.At payment = new Payment.At(provider, account, id);
+            applied |= apply.test(payment);
             wake.addAll(new Holds(transactions).recheck(payment));
         }
         return new DisputeAnswer(applied, wake);

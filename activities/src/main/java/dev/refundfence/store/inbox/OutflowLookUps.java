@@ -55,6 +55,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class OutflowLookUps {
 
+    /** The outcome of a look-up that the contract has no way to make. */
+    public static final ProviderOutcome NO_WAY = new ProviderOutcome.Unknown("nothing_to_look_up_by");
+
     private static final Logger LOG = LoggerFactory.getLogger(OutflowLookUps.class);
 
     private final Transactions transactions;
@@ -110,7 +113,9 @@ public final class OutflowLookUps {
         List<PaymentsRecord> payments = transactions.read(sql -> sql.selectFrom(
                         PAYMENTS.forceIndex("ix_payments_disputed"))
                 .where(
-                        PAYMENTS.DISPUTED.isTrue(),
+                        PAYMENTS.DISPUTED
+                                .isTrue()
+                                .or(PAYMENTS.DISPUTED.isFalse().and(PAYMENTS.DISPUTE_OPEN.isTrue())),
                         PAYMENTS.PROVIDER.eq(provider),
                         PAYMENTS.PROVIDER_ACCOUNT.eq(account))
                 .and(DSL.select(DSL.coalesce(DSL.max(DISPUTE_REPORTS.RECEIVED_AT), PAYMENTS.CREATED_AT))
@@ -249,8 +254,7 @@ public final class OutflowLookUps {
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
     public void writeUnshown(Claim claim, ProviderOutcome outcome, ProviderContract contract) {
-        Duration retryAfter = outcome instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
-        write(claim, retryAfter, contract, locked -> {
+        write(claim, outcome, contract, locked -> {
             Outflow outflow = locked.outflow();
             // A look-up by our key may have found another refund.
             if (outcome instanceof ProviderOutcome.Failed failed
@@ -258,7 +262,7 @@ public final class OutflowLookUps {
                 return outflow.status().shown(ReportedRefund.Status.FAILED, true, contract, locked.now());
             }
             if (outcome instanceof ProviderOutcome.Declined) {
-                return outflow.status().noRefund();
+                return outflow.status().noRefund(locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
                     ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())
@@ -268,7 +272,7 @@ public final class OutflowLookUps {
 
     private void write(
             Claim claim,
-            @Nullable Duration retryAfter,
+            @Nullable ProviderOutcome unshown,
             ProviderContract contract,
             Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
@@ -276,7 +280,7 @@ public final class OutflowLookUps {
             if (outflow.row().getAttempt() != claim.attempt()) {
                 return false;
             }
-            conclude(outflow, result.apply(outflow), retryAfter, contract);
+            conclude(outflow, result.apply(outflow), unshown, contract);
             if (outflow.row().getScope() == null && outflow.row().getOverdue()) {
                 Transactions.afterCommit(
                         sql,
@@ -289,12 +293,17 @@ public final class OutflowLookUps {
         });
     }
 
+    /** {@code unshown}: how the look-up ended; null if it showed the outflow. */
     private static void conclude(
-            LockedOutflow outflow, OutflowStatus status, @Nullable Duration retryAfter, ProviderContract contract) {
+            LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome unshown, ProviderContract contract) {
+        Duration retryAfter = unshown instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
+        boolean unanswered = unshown instanceof ProviderOutcome.NotSent
+                || (unshown instanceof ProviderOutcome.Unknown && !unshown.equals(NO_WAY));
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
         boolean givenUp = !status.needsLookUp()
+                && !unanswered
                 && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(

@@ -231,6 +231,7 @@ public final class Balances {
                         PaymentsRecord::getPaymentId,
                         payment -> new PaymentBooks(
                                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                                payment.getDeferredAt(),
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()))));

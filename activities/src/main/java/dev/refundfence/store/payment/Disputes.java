@@ -15,14 +15,18 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Result;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,29 +39,37 @@ public final class Disputes {
 
     private Disputes() {}
 
-    /** Stores the report. Idempotent. Returns whether it is new and its payment is registered. */
+    /** Stores the report of an event or a caller. Idempotent. Returns whether it is new and its payment is registered. */
     public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
         try {
-            return transactions.write(sql -> insert(sql, payment, dispute));
+            return transactions.write(sql -> insert(sql, payment, dispute, false));
         } catch (DuplicateKeyException duplicate) {
             return false;
         }
     }
 
-    private static boolean insert(DSLContext sql, Payment.At at, Dispute dispute) {
+    /** Stores what a read of the payment has just shown, as the newest report. Returns whether the payment is registered. */
+    public static boolean storeShown(Transactions transactions, Payment.At payment, Dispute dispute) {
+        return transactions.write(sql -> insert(sql, payment, dispute, true));
+    }
+
+    private static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
         // Locked first, so that two reports about one payment take turns.
         lock(sql, at);
+        List<DisputeReportsRecord> earlier =
+                sql.fetch(DISPUTE_REPORTS, ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()));
+        Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         Money amount = dispute.amount();
         var report = new DisputeReportsRecord();
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
-        report.setReportedAt(dispute.reportedAt());
+        report.setReportedAt(reportedAt);
         // A dispute can be lost, won and lost again, so each status keeps its newest report.
         int renewed = sql.update(DISPUTE_REPORTS)
                 .set(report)
                 .where(ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
                 .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()))
-                .and(DISPUTE_REPORTS.REPORTED_AT.lt(dispute.reportedAt()))
+                .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
                 .execute();
         if (renewed == 0) {
             sql.insertInto(DISPUTE_REPORTS)
@@ -73,39 +85,59 @@ public final class Disputes {
         // Again, because a registration that began meanwhile may have missed this report.
         PaymentsRecord payment = lock(sql, at);
         if (payment != null) {
-            apply(sql, payment, dispute, reports(sql, at), renewed == 0);
+            apply(sql, payment, dispute, earlier, shown);
         }
         return payment != null;
     }
 
-    /** {@code first}: whether it is the dispute's first report with its status. */
+    /** Events are dated by the provider's clock, which may be ahead of ours. */
+    private static Instant after(List<DisputeReportsRecord> reports, Instant now) {
+        return reports.stream()
+                .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
+                .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /** {@code earlier}: the dispute's reports before this one. */
     private static void apply(
             DSLContext sql,
             PaymentsRecord payment,
             Dispute dispute,
-            Map<String, Result<DisputeReportsRecord>> disputes,
-            boolean first) {
+            List<DisputeReportsRecord> earlier,
+            boolean shown) {
+        var at = new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+        Map<String, Result<DisputeReportsRecord>> disputes = reports(sql, at);
         List<DisputeReportsRecord> reports = Objects.requireNonNull(disputes.get(dispute.id()));
-        boolean decides = is(deciding(reports), dispute.status());
+        Status status = standing(reports);
+        boolean changed = earlier.isEmpty() || standing(earlier) != status;
         boolean isResult = dispute.status() != Status.OPEN && !dispute.id().startsWith(OF_CALLER);
-        if (first) {
-            // The late opening of a dispute that is over must not clear a flag that the caller has set since.
+        if (changed || status == Status.OPEN) {
             flag(sql, payment, disputes.values(), isResult);
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
-        boolean changed = decides && book(sql, payment, reports);
-        // Events and reads are dated by two clocks, so the result that seems older may be right.
-        boolean undoesWin = changed && dispute.status() == Status.LOST && find(reports, Status.WON) != null;
-        if (undoesWin || (!decides && first && isResult)) {
+        if (is(deciding(reports), dispute.status())) {
+            book(sql, payment, reports);
+        }
+        if (changed && status == Status.WON) {
+            doubtCallersLosses(sql, payment);
+        }
+        // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
+        boolean overturns = changed && !earlier.isEmpty() && !is(deciding(earlier), Status.OPEN);
+        if (status == dispute.status() ? overturns && (shown || status != Status.WON) : isResult) {
             Outflows.readAgain(sql, payment);
         }
     }
 
-    /** Whether the payment is flagged, or its provider has reported a dispute that is not decided. Its caller can clear only the flag. */
-    public static boolean isDisputed(DSLContext sql, PaymentsRecord payment) {
-        var at = new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
-        return payment.getDisputed()
-                || reports(sql, at).values().stream().anyMatch(reports -> is(deciding(reports), Status.OPEN));
+    /** A loss that the caller has reported may be this very dispute. No look-up can tell, so it ends as a case. */
+    private static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
+        for (Outflow loss : Balances.books(sql, payment).outflows()) {
+            if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
+                LockedOutflow outflow = LockedOutflow.lock(sql, loss.id());
+                outflow.hint(
+                        outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));
+                outflow.save();
+                outflow.recount();
+            }
+        }
     }
 
     /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
@@ -124,17 +156,16 @@ public final class Disputes {
             PaymentsRecord payment,
             Collection<Result<DisputeReportsRecord>> reports,
             boolean mayClear) {
-        List<DisputeReportsRecord> disputes =
-                reports.stream().map(Disputes::deciding).toList();
-        boolean open = disputes.stream().anyMatch(dispute -> is(dispute, Status.OPEN));
+        boolean open = reports.stream().anyMatch(dispute -> standing(dispute) == Status.OPEN);
         sql.update(PAYMENTS)
+                .set(PAYMENTS.DISPUTE_OPEN, open)
                 .set(PAYMENTS.DISPUTED, open || (payment.getDisputed() && !mayClear))
                 .where(Balances.is(payment.getScope(), payment.getPaymentId()))
                 .execute();
     }
 
-    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. Returns whether it changed. */
-    private static boolean book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
+    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. */
+    private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = ofCaller
@@ -143,7 +174,7 @@ public final class Disputes {
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
-            return false;
+            return;
         }
         var origin = new Origin(
                 payment.getProvider(),
@@ -153,15 +184,17 @@ public final class Disputes {
                 false);
         Money amount =
                 deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
-        Status status = Status.valueOf(deciding.getStatus().toUpperCase(Locale.ROOT));
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         outflow.learn(
-                new ReportedRefund(reference, List.of(payment.getProviderPaymentId()), amount, status.ofMoney()),
+                new ReportedRefund(
+                        reference,
+                        List.of(payment.getProviderPaymentId()),
+                        amount,
+                        status(deciding).ofMoney()),
                 origin,
                 null);
-        boolean changed = outflow.save();
+        outflow.save();
         outflow.recount();
-        return changed;
     }
 
     private static Condition ofPayment(Payment.At payment) {
@@ -181,6 +214,14 @@ public final class Disputes {
                 .fetchGroups(DISPUTE_REPORTS.DISPUTE_ID);
     }
 
+    /** A dispute is open again if that is newer than all its results. Until the next result, the last one decides about the money. */
+    private static Status standing(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord open = find(reports, Status.OPEN);
+        boolean isNewest =
+                open != null && reports.stream().allMatch(other -> is(other, Status.OPEN) || isNewer(open, other));
+        return isNewest ? Status.OPEN : status(deciding(reports));
+    }
+
     // A bank may reverse its decision (Stripe's "late win"). Unless the win is known to be newer, the money counts as
     // gone.
     private static DisputeReportsRecord deciding(List<DisputeReportsRecord> reports) {
@@ -189,11 +230,15 @@ public final class Disputes {
         if (lost == null) {
             return won == null ? reports.getFirst() : won;
         }
-        return won != null && isNewer(won.getReportedAt(), lost.getReportedAt()) ? won : lost;
+        return won != null && isNewer(won, lost) ? won : lost;
     }
 
-    private static boolean isNewer(@Nullable Instant time, @Nullable Instant than) {
-        return time != null && than != null && time.isAfter(than);
+    private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {
+        return report.getReportedAt() != null && report.getReportedAt().isAfter(latestTime(than));
+    }
+
+    private static Instant latestTime(DisputeReportsRecord report) {
+        return Objects.requireNonNullElse(report.getReportedAt(), report.getReceivedAt());
     }
 
     private static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
@@ -201,7 +246,11 @@ public final class Disputes {
     }
 
     private static boolean is(DisputeReportsRecord report, Status status) {
-        return report.getStatus().equals(status.word());
+        return status(report) == status;
+    }
+
+    private static Status status(DisputeReportsRecord report) {
+        return Status.valueOf(report.getStatus().toUpperCase(Locale.ROOT));
     }
 
     private static @Nullable PaymentsRecord lock(DSLContext sql, Payment.At payment) {

@@ -2,7 +2,6 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
-import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
@@ -23,7 +22,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +91,7 @@ public final class LockedOutflow {
     public boolean learn(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
         boolean refutable = origin.source().isRefutable();
+        wasMadeBy(told.madeBy());
         if (job != null && paysAnother(job) && status.proven() != null && !row.getAssigned()) {
             hint(status.hinted(Status.UNKNOWN, refutable, true, now));
             return false;
@@ -251,17 +250,22 @@ public final class LockedOutflow {
     /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that the books rest on. */
     public boolean save() {
         Outflow was = Outflows.of(before);
+        if (was.countedAt() == null) {
+            wasMadeBy(unexplainedSince());
+        }
         Outflow is = outflow();
         boolean moved = !paymentOf(before).equals(paymentOf(row));
         changed = moved
                 || !was.facts().equals(is.facts())
                 || was.status().isOverdue() != is.status().isOverdue()
+                || (is.pays() == null && !Objects.equals(was.madeBy(), is.madeBy()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         if (is.counts() && (!was.counts() || moved)) {
-            row.setCountedAt(firstHeardOf());
+            row.setCountedAt(now);
             row.setReversedAt(null);
         }
-        if (is.isConfirmed() && (!was.isConfirmed() || moved)) {
+        boolean arrived = was.status().proven() == Status.PENDING && is.status().proven() == Status.SUCCEEDED;
+        if (is.isConfirmed() && (!was.isConfirmed() || moved || arrived)) {
             row.setConfirmedAt(now);
         }
         if (was.counts() && !is.counts()) {
@@ -282,34 +286,22 @@ public final class LockedOutflow {
         return changed;
     }
 
-    /** A refund made outside may have counted as unexplained money before the provider named it. That matters if one of ours was booked meanwhile. */
-    private Instant firstHeardOf() {
-        if (outflow().kind() != Outflow.Kind.REFUND
-                || row.getJobId() != null
-                || row.getScope() == null
-                || before.getCountedAt() != null) {
-            return now;
+    private void wasMadeBy(@Nullable Instant time) {
+        if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
+            row.setMadeBy(time);
         }
-        var booked = OUTFLOWS.as("booked");
-        return sql.fetchOptionalValue(DSL.select(OUTFLOWS.COUNTED_AT)
-                        .from(OUTFLOWS)
-                        .where(Outflows.ofPayment(row.getScope(), row.getPaymentId()))
-                        .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
-                        .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
-                        .and(OUTFLOWS.AMOUNT_MINOR.gt(0L))
-                        .andExists(DSL.selectOne()
-                                .from(booked)
-                                .where(booked.SCOPE.eq(OUTFLOWS.SCOPE), booked.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
-                                .and(booked.BOOKED_AT.gt(OUTFLOWS.COUNTED_AT)))
-                        // It must stay a suspect of the refunds that were asked for since.
-                        .andNotExists(DSL.selectOne()
-                                .from(REFUND_JOBS)
-                                .where(
-                                        REFUND_JOBS.SCOPE.eq(OUTFLOWS.SCOPE),
-                                        REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
-                                .and(REFUND_JOBS.CLOSED_AT.isNull())
-                                .and(REFUND_JOBS.CREATED_AT.gt(OUTFLOWS.COUNTED_AT))))
-                .orElse(now);
+    }
+
+    /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
+    private @Nullable Instant unexplainedSince() {
+        return outflow().kind() != Outflow.Kind.REFUND || row.getJobId() != null || row.getScope() == null
+                ? null
+                : sql.fetchValue(
+                        OUTFLOWS.COUNTED_AT,
+                        Outflows.ofPayment(row.getScope(), row.getPaymentId())
+                                .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
+                                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
+                                .and(OUTFLOWS.AMOUNT_MINOR.gt(0L)));
     }
 
     private void publish(Outflow was, Outflow is, boolean moved) {

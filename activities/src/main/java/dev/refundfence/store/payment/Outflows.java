@@ -110,6 +110,8 @@ public final class Outflows {
                         row.getOverruled(),
                         doubt),
                 Outflow.Source.of(row.getSource()),
+                row.getWatched(),
+                row.getMadeBy(),
                 row.getCountedAt(),
                 row.getConfirmedAt());
     }
@@ -119,6 +121,7 @@ public final class Outflows {
         row.setState(status.state().word());
         row.setProven(status.proven() == null ? null : status.proven().word());
         row.setOverruled(status.overruled());
+        row.setWatched(row.getWatched() || status.overruled());
         row.setHint(doubt == null ? null : doubt.says().word());
         row.setHintRefutable(doubt != null && doubt.refutable());
         row.setHintedAt(doubt == null ? null : doubt.since());

@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.Outflow.Kind;
@@ -27,6 +28,7 @@ record BookingRules(Situation situation) {
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
+                || situation.books().difference(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
                 || Holds.lacksApproval(situation.sql(), situation.row(), situation.history())
                 || !moved.currency().equals(situation.ordered().currency())
                 || !staff.mayDecideAlone(situation.ordered())

@@ -227,7 +227,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (situation.disputed()) {
             return DISPUTED;
         }
-        List<Outflow> awaited = situation.books().awaitedByTransfer(situation.refund());
+        List<Outflow> awaited = situation.books().awaited().stream()
+                .filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow))
+                .toList();
         return awaited.isEmpty()
                 ? suspects(
                         situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
@@ -325,6 +327,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     private boolean hasSuspects() {
         return !situation.suspects().mayHavePaid().isEmpty()
+                || !situation.suspects().dismissed().isEmpty()
                 || !situation.suspects().laterRefunds().isEmpty();
     }
 

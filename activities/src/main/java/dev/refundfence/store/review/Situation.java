@@ -17,7 +17,6 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Cases;
-import dev.refundfence.store.payment.Disputes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that a decision rests on. They are consistent if the refund and the payment were locked before they were read.
  *
+ * @param disputed by the payment's flag or by the provider's word, which the caller cannot clear
  * @param job null for a decision about the payment
  * @param newest the newest resolution about the same refund or payment; null if there is none
  */
@@ -56,7 +56,7 @@ record Situation(
         return new Situation(
                 sql,
                 payment,
-                Disputes.isDisputed(sql, payment),
+                payment.getDisputed() || payment.getDisputeOpen(),
                 Balances.books(sql, payment),
                 Cases.of(sql, payment),
                 job,
@@ -166,7 +166,7 @@ record Situation(
         return job == null
                 ? List.of()
                 : Stream.concat(
-                                suspects().mayHavePaid().stream(),
+                                Stream.concat(suspects().mayHavePaid().stream(), suspects().dismissed().stream()),
                                 books.awaited().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.pays())))
                         .toList();

@@ -27,6 +27,7 @@ import dev.refundfence.refund.ReportedRefund;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -225,7 +226,11 @@ class StripeGatewayTest {
 
             assertThat(stripe.find("re_1").reports().getFirst().refund())
                     .isEqualTo(new ReportedRefund(
-                            "re_1", List.of("pi_1", "ch_1"), new Money(1500, "EUR"), ReportedRefund.Status.PENDING));
+                            "re_1",
+                            List.of("pi_1", "ch_1"),
+                            new Money(1500, "EUR"),
+                            ReportedRefund.Status.PENDING,
+                            Instant.ofEpochMilli(1_700_000_000_999L)));
             assertThat(stripe.find("re_2").reports())
                     .as("the reply shows another refund")
                     .isEmpty();

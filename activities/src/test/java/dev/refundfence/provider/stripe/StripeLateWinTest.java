@@ -43,7 +43,7 @@ class StripeLateWinTest {
                     1,
                     path -> new Replied(
                             200, null, path.startsWith("/v1/disputes") ? StripeOrders.page(false, WON) : INTENT));
-            read.disputes().forEach(dispute -> inbox.store(source, dispute));
+            read.disputes().forEach(dispute -> inbox.storeShown(LEDGER, ACCOUNT, dispute));
 
             assertThat(store.payments.find(SHOP, "pay").orElseThrow().outsideMinor())
                     .isZero();

@@ -175,7 +175,11 @@ class StripeWebhooksTest {
 
         assertThat(event(body("charge.refund.updated", old)).refund())
                 .isEqualTo(new ReportedRefund(
-                        "re_1", List.of("pi_1", "ch_1"), new Money(1500, "EUR"), ReportedRefund.Status.UNKNOWN));
+                        "re_1",
+                        List.of("pi_1", "ch_1"),
+                        new Money(1500, "EUR"),
+                        ReportedRefund.Status.UNKNOWN,
+                        Instant.ofEpochMilli(1_700_000_000_999L)));
     }
 
     private static PaymentHint hint(Money refunded) {

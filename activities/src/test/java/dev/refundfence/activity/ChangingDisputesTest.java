@@ -1,0 +1,146 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.StoreFixture;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Disputes whose results change, while events are lost or dated by another clock than our reads. */
+@Tag("service")
+class ChangingDisputesTest extends ReadablePayment {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    @Test
+    void a_dispute_that_is_lost_won_and_lost_again_counts_with_its_newest_amount() {
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
+        List<String> payment = List.of(provider.name);
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start.plusSeconds(1)));
+        assertThat(books.balance().outsideMinor()).isZero();
+
+        Money less = new Money(2_000, "EUR");
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, less, start.plusSeconds(2)));
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
+    }
+
+    @Test
+    void a_win_that_is_not_dated_after_the_loss_causes_a_read_which_decides() {
+        Instant second = Instant.parse("2026-01-01T00:00:00Z");
+        List<String> payment = List.of(provider.name);
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
+        books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second));
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+
+        disputes = List.of(new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second.plusSeconds(5)));
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    @Test
+    void an_open_dispute_is_read_once_in_each_interval_until_it_ends() {
+        long job = books.accept(3_000);
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+        books.inbox.store(books.source(), disputes.getFirst());
+
+        assertThat(List.of(readsAfter(5), readsAfter(2), readsAfter(5))).containsExactly(0, 1, 1);
+        assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
+
+        disputes = List.of(dispute(Dispute.Status.WON));
+        assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(2, 2);
+        assertThat(turn(job)).isEqualTo("succeeded");
+        assertThat(books.entries()).isEmpty();
+    }
+
+    @Test
+    void a_win_that_comes_during_a_read_of_the_loss_is_found_by_a_second_read() {
+        report(Dispute.Status.LOST, 0);
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        duringRead = () -> {
+            report(Dispute.Status.WON, 1);
+            disputes = List.of(dispute(Dispute.Status.WON));
+        };
+
+        hint(0);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_second_loss_that_seems_older_than_the_last_read_causes_another() {
+        report(Dispute.Status.LOST, 0);
+        disputes = List.of(dispute(Dispute.Status.WON));
+        hint(0);
+        books.lookUp();
+        assertThat(books.balance().outsideMinor()).isZero();
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        report(Dispute.Status.LOST, 1);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_won_dispute_that_opens_again_holds_refunds_and_is_read_until_it_ends() {
+        report(Dispute.Status.OPEN, 0);
+        report(Dispute.Status.WON, 1);
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+        report(Dispute.Status.OPEN, 2);
+        books.lookUp();
+        assertThat(books.balance().disputed()).isTrue();
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        readsAfter(7);
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().disputed()).isFalse();
+    }
+
+    @Test
+    void an_open_dispute_is_still_read_after_the_caller_has_cleared_the_flag() {
+        report(Dispute.Status.OPEN, 0);
+        store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        readsAfter(7);
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_loss_that_the_caller_has_reported_is_a_case_once_the_provider_reports_a_win() {
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L);
+        report(Dispute.Status.WON, 0);
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_read_decides_against_a_loss_without_a_date() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        disputes = List.of(dispute(Dispute.Status.WON));
+
+        hint(0);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    private void report(Dispute.Status status, int second) {
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));
+    }
+}
