@@ -8,14 +8,12 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.ReportedRefund;
@@ -26,7 +24,6 @@ import dev.refundfence.store.inbox.OutflowLookUps.Claim;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -101,7 +98,12 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND) {
-            return (payment != null && contract.terms().readsPayment())
+            // A list explains a total, but shows no dispute, which a hint without an amount may be about.
+            boolean isTotal = outflow.kind() == Outflow.Kind.UNEXPLAINED && outflow.amount() != null;
+            return payment != null
+                            && (isTotal
+                                    ? contract.showsOutflows()
+                                    : contract.terms().readsPayment())
                     ? read(gateway, claim, payment)
                     : unshown(claim, NO_WAY, contract);
         }
@@ -147,11 +149,7 @@ public final class OutflowCalls {
             return gateway.find(id);
         }
         if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
-            ProviderResult listed = gateway.lookUp(about(payment, id), Way.LIST_BY_PAYMENT);
-            // Those are the refunds of a whole list that are not the one we asked for.
-            return listed.outcome() instanceof ProviderOutcome.Ambiguous
-                    ? new ProviderResult(new ProviderOutcome.NotFound("in the payment's list"), null, listed.reports())
-                    : listed;
+            return PaymentReader.list(gateway, payment.at(), payment.captured(), id);
         }
         if (!ways.contains(Way.MERCHANT_REFERENCE) || order == null) {
             return new ProviderResult(NO_WAY, null);
@@ -187,7 +185,7 @@ public final class OutflowCalls {
         // A provider that says "the customer has it" and then shows nothing has not explained itself.
         boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
                 && (outflow.amount() != null
-                        || result.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
+                        || result.refunds().stream().anyMatch(PaymentReader::mayHavePaid)
                         || !result.disputes().isEmpty());
         Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
                 ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
@@ -199,24 +197,5 @@ public final class OutflowCalls {
                 found -> lookUps.writeStatus(claim, found, contract),
                 () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
         return Ending.DONE;
-    }
-
-    private static boolean mayHavePaid(ProviderEvent listed) {
-        return listed.refund() == null || listed.refund().status() != ReportedRefund.Status.FAILED;
-    }
-
-    /** An order that only names the payment and one of its refunds. No refund has its key. */
-    private static CallOrder about(Payment payment, String providerRefundId) {
-        var none = new RefundKey(
-                payment.scope(), new OperationKey(UUID.randomUUID().toString()));
-        return new CallOrder(
-                none,
-                payment.at().provider(),
-                ProviderKey.uuid(none),
-                payment.at().providerPaymentId(),
-                payment.captured(),
-                providerRefundId,
-                null,
-                null);
     }
 }

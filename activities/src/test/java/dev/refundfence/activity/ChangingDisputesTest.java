@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +140,33 @@ class ChangingDisputesTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    @Test
+    void a_dispute_that_a_file_showed_before_a_refusal_is_a_suspect_once_it_is_lost() {
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.lookUp();
+        assertThat(books.accept(2_500)).as("refused").isZero();
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        books.lookUp();
+
+        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_loss_that_the_caller_repeats_counts_again_after_a_dismissal_and_with_its_highest_amount() {
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L);
+        assertThat(books.entries()).containsExactly("confirmed 1000");
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L);
+
+        assertThat(books.entries()).containsExactly("reported 3000");
     }
 
     private void report(Dispute.Status status, int second) {

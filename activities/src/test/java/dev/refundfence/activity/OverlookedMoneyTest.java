@@ -7,6 +7,7 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.SettlementLine;
@@ -271,6 +272,45 @@ class OverlookedMoneyTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_slow_reply_does_not_end_the_polling_of_a_refund_that_is_pending_again() {
+        long job = books.accept(3_000);
+        duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_mistyped_id_is_found_out_after_an_outage_of_any_length() {
+        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        long job = books.accept(3_000);
+        turn(job);
+        unanswered = "mistyped";
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("mistyped", null));
+        books.aDayPasses();
+        books.lookUp();
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_line_that_came_before_our_booking_is_a_case_although_its_payment_is_found_later() {
+        var outside = new DashboardProvider.Refund("re-unlisted", null, 3_000);
+        books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        provider.refunds.add(outside);
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     private void change(DashboardProvider.Refund refund, Status status) {

@@ -45,6 +45,8 @@ abstract class ReadablePayment {
     String unanswered;
     /** Runs once, when the next read has got its answer and has not returned it. */
     Runnable duringRead = () -> {};
+    /** Runs when a send has been carried out and its reply has not arrived. */
+    Runnable duringSend = () -> {};
 
     private int reads;
 
@@ -94,9 +96,11 @@ abstract class ReadablePayment {
                 ProviderEvent told = event(made, Form.FULL);
                 return new ProviderResult(told.meaning().apply(order), told.reply());
             }
-            return refusal == null
+            ProviderResult result = refusal == null
                     ? super.send(order)
                     : new ProviderResult(refusal, new CallResult.Reply("400", null, "{}"));
+            duringSend.run();
+            return result;
         }
     };
     final OnePayment books = new OnePayment(store, provider).register();

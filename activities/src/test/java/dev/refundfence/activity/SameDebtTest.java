@@ -8,7 +8,6 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.SettlementLine;
@@ -20,14 +19,14 @@ import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Subject;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** One debt that a refund, a transfer, an operator and the shop may each be about to pay. */
+/** One debt that a refund, a transfer and money outside may each be about to pay. */
 @Tag("service")
 class SameDebtTest extends ReadablePayment {
 
@@ -84,31 +83,6 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
-    void the_shops_second_request_waits_for_an_operators_refund_and_then_finds_it_as_a_suspect() {
-        failed();
-        refusal = null;
-        long operators = books.askAsOperator(3_000);
-        long shops = books.accept(3_000);
-
-        assertThat(List.of(turn(shops), turn(operators), turn(shops)))
-                .containsExactly("ready", "succeeded", "manual_review");
-        assertThat(provider.refunds).hasSize(1);
-    }
-
-    @Test
-    void an_operators_failed_refund_is_not_paid_by_a_transfer_after_the_shops_earlier_request_was_paid() {
-        failed();
-        long shops = books.accept(3_000);
-        long operators = books.askAsOperator(3_000);
-        assertThat(turn(operators)).isEqualTo("failed");
-        store.rows.sendsWereBegun(operators, "2 HOUR");
-        refusal = null;
-        assertThat(turn(shops)).isEqualTo("succeeded");
-
-        assertTransferIsRefused(operators, Obstacle.MAY_BE_PAID);
-    }
-
-    @Test
     void already_paid_is_refused_if_its_read_shows_that_the_suspect_has_come_back() {
         long job = failed();
         refundInDashboard();
@@ -153,6 +127,52 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void both_owed_does_not_cover_a_suspect_whose_amount_has_changed() {
+        long job = failed();
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(100, "EUR"), start));
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, start.plusSeconds(1)));
+
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void money_in_another_currency_is_not_known_to_cover_a_refund() {
+        long job = failed();
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(500, "USD"), null));
+
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void both_owed_closes_the_case_about_its_suspect() {
+        long job = failed();
+        refundInDashboard();
+        long first = store.standing(job).suspects().getFirst().id();
+        books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(first));
+        provider.refunds.getFirst().status = Status.FAILED;
+        refundInDashboard();
+        assertThat(books.cases()).containsExactlyInAnyOrder("not_paid_after_all", "paid_twice");
+
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
     void a_dismissed_refund_is_a_suspect_while_the_provider_shows_it_as_pending() {
         var pending = provider.make(null, 3_000);
         pending.status = Status.PENDING;
@@ -170,30 +190,6 @@ class SameDebtTest extends ReadablePayment {
         pending.madeBy = store.rows.job(job).getCreatedAt();
         books.lookUp();
         assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_request_that_was_told_to_come_again_and_an_operators_refund_are_not_both_sent(boolean operatorFirst) {
-        var line = new ReportedRefund("re-false", List.of(provider.name), new Money(9_000, "EUR"), Status.SUCCEEDED);
-        books.importLine(line);
-        assertThat(books.accept(3_000)).as("balance_undecided").isZero();
-        books.lookUp();
-        assertThat(turn(operatorFirst ? books.askAsOperator(3_000) : books.accept(3_000)))
-                .isEqualTo("succeeded");
-
-        assertThat(turn(operatorFirst ? books.accept(3_000) : books.askAsOperator(3_000)))
-                .isEqualTo("manual_review");
-    }
-
-    @Test
-    void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
-        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
-        assertThat(books.accept(3_000)).as("refused").isZero();
-        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
-        turn(books.askAsOperator(3_000));
-
-        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
     }
 
     @Test
@@ -247,19 +243,6 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
-    void an_operators_refund_goes_to_review_if_the_shops_second_request_was_paid_before_it() {
-        failed();
-        refusal = null;
-        turn(books.accept(2_500));
-        long operators = books.askAsOperator(3_000);
-        assertThat(turn(operators)).isEqualTo("manual_review");
-
-        books.resolve(operators, Resolution.BOTH_OWED, Details.NONE);
-
-        assertThat(turn(operators)).isEqualTo("succeeded");
-    }
-
-    @Test
     void a_refund_that_operators_have_dismissed_without_a_proof_stops_a_send_whose_read_lists_it() {
         provider.make(null, 3_000);
         long job = books.accept(3_000);
@@ -268,16 +251,6 @@ class SameDebtTest extends ReadablePayment {
 
         assertThat(turn(job)).isEqualTo("ready");
         assertThat(books.entries()).containsExactly("reported 3000");
-    }
-
-    @Test
-    void an_operators_refund_is_a_suspect_although_it_was_asked_for_before_the_shops_refund_failed() {
-        long operators = books.askAsOperator(3_000);
-        failed();
-        refusal = null;
-        assertThat(turn(operators)).isEqualTo("succeeded");
-
-        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
     }
 
     @ParameterizedTest
@@ -300,14 +273,6 @@ class SameDebtTest extends ReadablePayment {
 
         assertThat(store.rows.job(job).getState()).isEqualTo(state);
         assertThat(books.cases()).hasToString(cases);
-    }
-
-    @Test
-    void a_refund_is_not_sent_after_one_that_an_operator_asked_for_while_it_waited() {
-        long shops = books.accept(3_000);
-        assertThat(turn(books.askAsOperator(3_000))).isEqualTo("succeeded");
-
-        assertThat(turn(shops)).isEqualTo("manual_review");
     }
 
     @Test

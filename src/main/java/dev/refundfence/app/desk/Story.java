@@ -72,6 +72,8 @@ record Story(
         }
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
+                .filter(suspect ->
+                        suspect.amount() == null || suspect.amount().currency().equals(refund().currency()))
                 .mapToLong(Entry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {

@@ -156,7 +156,11 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(
                             Resolutions.class,
                             () -> new Resolutions(
-                                    transactions, ReviewApiFixture::contract, query -> PaymentRead.NONE, STAFF));
+                                    transactions,
+                                    ReviewApiFixture::contract,
+                                    query -> new PaymentRead.Shown(
+                                            query.amount(), null, false, PaymentRead.Refunds.EXPLAINED),
+                                    STAFF));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);

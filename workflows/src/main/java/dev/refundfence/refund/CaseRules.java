@@ -5,7 +5,6 @@ import dev.refundfence.refund.PaymentBooks.Answer;
 import dev.refundfence.refund.PaymentBooks.Booking;
 import dev.refundfence.refund.PaymentBooks.Case;
 import dev.refundfence.refund.PaymentBooks.Refund;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,21 +49,23 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
     private Optional<Case> overlap(Outflow outflow) {
-        Instant learnt = Objects.requireNonNull(outflow.countedAt());
         for (Refund refund : refunds.reversed()) {
-            if (refund.isToldPaid() && !learnt.isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
+            if (refund.isToldPaid()
+                    && !outflow.learntAt().isBefore(refund.acceptedAt())
+                    && hasOvertaken(outflow, refund)) {
                 return Optional.of(
                         new Case(CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), ""));
             }
         }
         // Such a transfer names no debt, and may be recorded long after it was made.
-        boolean besideTransfer = outflow.kind() != Kind.TRANSFER
-                && books.outflows().stream()
-                        .anyMatch(
-                                other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null);
-        return besideTransfer
-                ? Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), ""))
-                : Optional.empty();
+        List<Long> transfers = books.outflows().stream()
+                .filter(other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null)
+                .map(Outflow::id)
+                .toList();
+        return transfers.isEmpty() || outflow.kind() == Kind.TRANSFER
+                ? Optional.empty()
+                : Optional.of(new Case(
+                        CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), transfers.toString()));
     }
 
     private boolean hasOvertaken(Outflow outflow, Refund refund) {
@@ -128,7 +129,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                                 && !other.source().isRefutable());
     }
 
-    /** Whether it is enough for all the refunds that it is said to have paid. */
+    /** Whether it is known to be enough for all the refunds that it is said to have paid. */
     private boolean covers(Outflow outflow) {
         long debts = answers.stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
@@ -140,7 +141,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         long booked = outflow.assigned()
                 ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
                 : 0;
-        return books.counted(outflow) >= debts + booked;
+        Money amount = outflow.amount();
+        return amount != null && amount.currency().equals(captured.currency()) && amount.minor() >= debts + booked;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

@@ -2,6 +2,7 @@ package dev.refundfence.refund;
 
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param amount as reported; null if unknown
  * @param watched whether operators have ever decided on it, or closed a refund with it
  * @param madeBy a time by which the provider had made it; null if unknown
- * @param countedAt since when it counts; null if it never did
+ * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or last succeeded after being pending; null if never
  */
 public record Outflow(
@@ -110,13 +111,18 @@ public record Outflow(
         return state() == State.CONFIRMED;
     }
 
+    /** When we learnt that this money is gone. A dispute that a file shows while it is open is news again when it is lost. */
+    Instant learntAt() {
+        return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
+    }
+
     /** Whether we had heard of it, or the provider had made it, before that time. */
-    boolean leftBefore(Instant time) {
+    public boolean leftBefore(Instant time) {
         return PaymentBooks.isBefore(countedAt, time) || PaymentBooks.isBefore(madeBy, time);
     }
 
     /** Whether operators have dismissed it, and the provider has since said something that is not looked up yet. */
-    boolean isDismissedButInDoubt() {
+    public boolean isDismissedButInDoubt() {
         OutflowStatus.Doubt doubt = status.doubt();
         return !counts() && status.overruled() && doubt != null && !doubt.refutable() && status.isInDoubt();
     }

@@ -199,6 +199,14 @@ public record OutflowStatus(
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
+        // Operators may have mistyped the id, and the provider can still say so when it answers again.
+        if (state == State.CONFIRMED
+                && proven == null
+                && doubt.refutable()
+                && doubt.says() == Status.SUCCEEDED
+                && contract.lookup().findsAnyRefund()) {
+            return this;
+        }
         // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
         boolean changesNoSum = state == State.CONFIRMED
                 && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)

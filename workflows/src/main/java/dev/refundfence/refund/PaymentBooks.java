@@ -201,14 +201,20 @@ public final class PaymentBooks {
                 .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
-    /** Whether {@code other} was accepted after the refund, or after an unpaid or deferred request that the refund may replace. */
-    boolean followsItsDebt(Refund refund, Refund other) {
-        return other.id() > refund.id()
-                || (other.id() < refund.id()
-                        && refund.byOperator()
-                        && (isBefore(deferredAt, other.acceptedAt())
-                                || refunds.values().stream()
-                                        .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())));
+    /**
+     * Whether {@code other} may be another request for the refund's debt. That is any later one. For an operator's refund it is also
+     * one that followed an unpaid or deferred request. For a caller's it is also an operator's of the same amount, which the caller
+     * cannot know of.
+     */
+    boolean mayRepeat(Refund refund, Refund other) {
+        if (other.id() >= refund.id()) {
+            return other.id() > refund.id();
+        }
+        return refund.byOperator()
+                ? isBefore(deferredAt, other.acceptedAt())
+                        || refunds.values().stream()
+                                .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())
+                : other.byOperator() && other.amountMinor() == refund.amountMinor();
     }
 
     private boolean isByOperator(Outflow outflow) {

@@ -186,6 +186,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
                     .findFirst();
         }
 
+        /** Whether a refund can be found by the provider's id alone, such as one that is not ours. */
+        public boolean findsAnyRefund() {
+            return ways.contains(Way.PROVIDER_ID) || ways.contains(Way.LIST_BY_PAYMENT);
+        }
+
         /** Whether a refund can be found without the provider's id, as after a lost reply. Otherwise a not-found means nothing. */
         public boolean findsWithoutId() {
             return way(false).isPresent();
@@ -273,6 +278,11 @@ public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits 
     /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
+    }
+
+    /** Whether the provider can be asked what has left a payment: by a read of it, or at least by the list of its refunds. */
+    public boolean showsOutflows() {
+        return terms.readsPayment() || lookup.ways().contains(Way.LIST_BY_PAYMENT);
     }
 
     /** Whether a refund that has failed can never pay under the same id. */

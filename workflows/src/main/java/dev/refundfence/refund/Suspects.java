@@ -32,7 +32,7 @@ public final class Suspects {
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
                         || books.counted(outflow) == refund.amountMinor()
-                        || !PaymentBooks.isBefore(outflow.countedAt(), firstAsked))
+                        || !outflow.learntAt().isBefore(firstAsked))
                 .toList();
     }
 
@@ -50,14 +50,11 @@ public final class Suspects {
         return ofTransfer().stream().filter(Outflow::isDismissedButPending).toList();
     }
 
-    /**
-     * The refunds that are paid or may be, and were accepted after this one or after the one that it may replace. Somebody may have
-     * asked for the same debt again.
-     */
+    /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */
     public List<Refund> laterRefunds() {
         List<Refund> replacements = openReplacements();
         return refunds.stream()
-                .filter(other -> books.followsItsDebt(refund, other) || replacements.contains(other))
+                .filter(other -> books.mayRepeat(refund, other) || replacements.contains(other))
                 .filter(other -> !other.state().isClosed() || other.isToldPaid())
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
@@ -88,15 +85,12 @@ public final class Suspects {
                 .toList();
     }
 
-    /**
-     * The sent or paid refunds that may have replaced this one: for a caller's refund, those that operators asked for later; for an
-     * operator's, those that the caller asked for since the request that it may replace.
-     */
+    /** Those of {@link #laterRefunds} that stop this one's send: the sent or paid ones of which its asker may not have known. */
     public List<Refund> paidInBetween() {
         return laterRefunds().stream()
-                .filter(other -> other.id() < refund.id()
-                        ? !books.mayReplaceAnother(other)
-                        : other.byOperator() && !refund.byOperator())
+                .filter(other -> refund.byOperator()
+                        ? other.id() < refund.id() && !books.mayReplaceAnother(other)
+                        : other.byOperator())
                 .filter(other -> other.sent() || other.isToldPaid())
                 .toList();
     }

@@ -12,7 +12,10 @@ import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,6 +46,8 @@ final class LedgerBody {
             "title",
             "detail");
 
+    private static final String EVENT_TIME = "timestamp";
+
     private final JsonNode json;
     private final String text;
 
@@ -62,13 +67,24 @@ final class LedgerBody {
         }
     }
 
-    /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here. */
+    /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here, and so is the event's time. */
     static LedgerBody ofEvent(String text) {
         LedgerBody event = of(text);
         if (event.string("type").startsWith("refund.") && event.json.path("data") instanceof ObjectNode entry) {
-            return new LedgerBody(entry.deepCopy().put("op", "REFUND"), text);
+            return new LedgerBody(entry.deepCopy().put("op", "REFUND").put(EVENT_TIME, event.string(EVENT_TIME)), text);
         }
         return new LedgerBody(MissingNode.getInstance(), text);
+    }
+
+    /** When the ledger made this webhook; null for a reply, or if the time is unreadable. */
+    @Nullable
+    Instant eventTime() {
+        try {
+            Instant time = Instant.parse(string(EVENT_TIME));
+            return time.isAfter(Instant.EPOCH) ? time : null;
+        } catch (DateTimeParseException none) {
+            return null;
+        }
     }
 
     /** The code of a problem; empty if there is none. */
@@ -111,17 +127,26 @@ final class LedgerBody {
     }
 
     Reply reply(int httpStatus) {
-        return replyWith("http_" + httpStatus);
+        return reply(httpStatus, null);
+    }
+
+    Reply reply(int httpStatus, @Nullable PaymentHint hint) {
+        return replyWith("http_" + httpStatus, hint);
     }
 
     Reply webhookReply() {
-        return replyWith("unreadable_event");
+        return replyWith("unreadable_event", null);
     }
 
-    private Reply replyWith(String defaultStatus) {
+    private Reply replyWith(String defaultStatus, @Nullable PaymentHint hint) {
         String status = string("status").isEmpty() ? defaultStatus : string("status");
         return new Reply(
-                Bounded.code(status), refunded(), payload(), string("tx_id").isEmpty() ? null : string("tx_id"), null);
+                Bounded.code(status),
+                refunded(),
+                payload(),
+                string("tx_id").isEmpty() ? null : string("tx_id"),
+                null,
+                hint);
     }
 
     private @Nullable Money refunded() {
@@ -145,7 +170,7 @@ final class LedgerBody {
         return number.isIntegralNumber() && number.canConvertToLong();
     }
 
-    private String string(String field) {
+    String string(String field) {
         return json.path(field).isTextual() ? json.path(field).textValue() : "";
     }
 

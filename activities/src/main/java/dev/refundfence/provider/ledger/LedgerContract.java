@@ -31,9 +31,9 @@ public final class LedgerContract {
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEPT_FOR_EVER, Resend.REPLAYS_EVERY_ANSWER);
 
     // Our key is the entry's id, so a look-up is one request. It reads the primary, where a commit is visible at once,
-    // so one not-found is enough. An entry that is not ours is found by its own id.
-    private static final LookupPromise LOOKUP =
-            new LookupPromise(List.of(Way.MERCHANT_REFERENCE, Way.PROVIDER_ID), Duration.ZERO, 1, Duration.ZERO, 1);
+    // so one not-found is enough. An entry that is not ours is found by its own id, or in its debit's list.
+    private static final LookupPromise LOOKUP = new LookupPromise(
+            List.of(Way.MERCHANT_REFERENCE, Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1);
 
     // A request normally executes within seconds. The rest allows for a ledger process that was suspended and resumes.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);

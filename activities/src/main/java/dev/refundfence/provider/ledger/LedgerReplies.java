@@ -13,6 +13,7 @@ import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
+import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
@@ -25,6 +26,7 @@ import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.StopReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,6 +55,7 @@ final class LedgerReplies {
     private static final Set<String> REFUSED_ENTRIES =
             Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
 
+    private static final Set<String> SAY_MONEY_LEFT = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
     private static final Set<String> REFUSED_REQUESTS = Set.of(
             "ref_tx_invalid",
             "currency_invalid",
@@ -96,10 +99,10 @@ final class LedgerReplies {
                         new ProviderEvent.About(entry.txId(), null),
                         order -> toEvent(order, body),
                         body.webhookReply(),
-                        reported(entry));
+                        reported(entry, body.eventTime()));
     }
 
-    private static @Nullable ReportedRefund reported(LedgerEntry entry) {
+    private static @Nullable ReportedRefund reported(LedgerEntry entry, @Nullable Instant madeBy) {
         if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
             return null;
         }
@@ -116,7 +119,8 @@ final class LedgerReplies {
                 entry.txId(),
                 payment.length() <= ReportedRefund.LONGEST_ID ? List.of(payment) : List.of(),
                 Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
-                status);
+                status,
+                madeBy);
     }
 
     /** Interprets the reply to a request for any refund by its id. */
@@ -126,7 +130,13 @@ final class LedgerReplies {
         }
         LedgerBody body = LedgerBody.of(reply.body());
         return switch (reply.status()) {
-            case 200 -> ProviderResult.found(id, report(id, body));
+            case 200 -> {
+                // Debits and refunds share one range of ids.
+                LedgerEntry entry = body.entry();
+                yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
+                        ? new ProviderResult(new NotFound("as a refund"), null)
+                        : ProviderResult.found(id, report(id, body));
+            }
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
@@ -174,7 +184,11 @@ final class LedgerReplies {
             case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
             case Replied reply -> {
                 LedgerBody body = LedgerBody.of(reply.body());
-                yield new ProviderResult(outcome(reply, body), body.reply(reply.status()));
+                // The refusal does not say how much has left, and the debit may have taken nothing. Its list will tell.
+                PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
+                        ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
+                        : null;
+                yield new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint));
             }
         };
     }

@@ -36,7 +36,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
@@ -53,10 +52,6 @@ public final class RefundIntake {
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
     private static final String FIND_PAYMENT = "SELECT " + PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6) AS db_now, "
             + LostCommits.FIRST_ACTION + " AS first_action FROM payments WHERE scope = ? AND payment_id = ?";
-
-    /** The caller repeats these later, and somebody may pay the customer meanwhile. So the payment remembers that one was given. */
-    private static final Set<RefusalCode> DEFERRALS =
-            Set.of(RefusalCode.BALANCE_UNDECIDED, RefusalCode.DAILY_LIMIT_EXCEEDED);
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -114,7 +109,10 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        if (operator == null && answer instanceof Refused refused && DEFERRALS.contains(refused.code())) {
+        // The caller may ask again, and somebody may pay the customer meanwhile.
+        if (operator == null
+                && answer instanceof Refused refused
+                && !refused.code().isStored()) {
             transactions.write(sql -> sql.update(PAYMENTS)
                     .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
                     .where(

@@ -8,6 +8,7 @@ import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Dispute.Status;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disputes {
     // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
-    static final String OF_CALLER = "caller:";
+    private static final String OF_CALLER = "caller:";
 
     private Disputes() {}
 
@@ -48,9 +49,46 @@ public final class Disputes {
         }
     }
 
+    /** Stores a loss that the payment's caller reports. A repeat may be a second loss of the same dispute, so it is a hint. */
+    static void storeCallersLoss(Transactions transactions, Payment payment, String disputeId, Money lost) {
+        Payment.At at = payment.at();
+        String id = OF_CALLER + disputeId;
+        if (store(transactions, at, new Dispute(id, List.of(at.providerPaymentId()), Status.LOST, lost, null))) {
+            return;
+        }
+        var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
+        transactions.write(sql -> {
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(
+                    sql,
+                    origin,
+                    Outflow.Kind.DISPUTE,
+                    reference(id, payment.scope().value(), payment.paymentId()));
+            Money booked = outflow.outflow().amount();
+            if (booked != null && booked.minor() < lost.minor()) {
+                outflow.setAmount(lost);
+            }
+            if (!outflow.outflow().counts()) {
+                outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+            }
+            boolean changed = outflow.save();
+            outflow.recount();
+            return changed;
+        });
+    }
+
+    /** A caller's ids are unique only within a payment. */
+    private static String reference(String disputeId, String scope, String paymentId) {
+        return disputeId.startsWith(OF_CALLER) ? disputeId + "@" + scope + "/" + paymentId : disputeId;
+    }
+
     /** Stores what a read of the payment has just shown, as the newest report. Returns whether the payment is registered. */
     public static boolean storeShown(Transactions transactions, Payment.At payment, Dispute dispute) {
-        return transactions.write(sql -> insert(sql, payment, dispute, true));
+        try {
+            return transactions.write(sql -> insert(sql, payment, dispute, true));
+        } catch (DuplicateKeyException raced) {
+            // An id that is not registered has no row to lock. The second try renews the report that won.
+            return transactions.write(sql -> insert(sql, payment, dispute, true));
+        }
     }
 
     private static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
@@ -168,9 +206,7 @@ public final class Disputes {
     private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
-        String reference = ofCaller
-                ? deciding.getDisputeId() + "@" + payment.getScope() + "/" + payment.getPaymentId()
-                : deciding.getDisputeId();
+        String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {

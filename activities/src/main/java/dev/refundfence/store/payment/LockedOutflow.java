@@ -108,6 +108,12 @@ public final class LockedOutflow {
             setAmount(told.amount());
         }
         set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
+        // A slow reply may be older than the look-up that showed the refund as pending again.
+        boolean mayBeSlow = origin.source() == Outflow.Source.SEND
+                || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.CURRENT);
+        if (mayBeSlow && status.proven() == Status.PENDING && told.status() == Status.SUCCEEDED) {
+            hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
+        }
         return true;
     }
 
@@ -250,22 +256,28 @@ public final class LockedOutflow {
     /** Writes the row and its outgoing event. Call it once. Returns whether anything changed that the books rest on. */
     public boolean save() {
         Outflow was = Outflows.of(before);
-        if (was.countedAt() == null) {
-            wasMadeBy(unexplainedSince());
+        // It may begin to count for its payment long after we first heard of it.
+        if (was.kind() == Outflow.Kind.REFUND) {
+            wasMadeBy(before.getHintedAt());
+            wasMadeBy(was.countedAt() == null ? unexplainedSince() : was.countedAt());
         }
         Outflow is = outflow();
         boolean moved = !paymentOf(before).equals(paymentOf(row));
         changed = moved
                 || !was.facts().equals(is.facts())
+                || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (is.pays() == null && !Objects.equals(was.madeBy(), is.madeBy()))
+                || (is.pays() == null && isEarlier(was, is))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
-        if (is.counts() && (!was.counts() || moved)) {
+        // What operators said about it before does not cover another payment or amount.
+        boolean isNew = moved
+                || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
+        if (is.counts() && (!was.counts() || isNew)) {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
         boolean arrived = was.status().proven() == Status.PENDING && is.status().proven() == Status.SUCCEEDED;
-        if (is.isConfirmed() && (!was.isConfirmed() || moved || arrived)) {
+        if (is.isConfirmed() && (!was.isConfirmed() || isNew || arrived)) {
             row.setConfirmedAt(now);
         }
         if (was.counts() && !is.counts()) {
@@ -286,6 +298,11 @@ public final class LockedOutflow {
         return changed;
     }
 
+    private static boolean isEarlier(Outflow was, Outflow is) {
+        Instant madeBy = is.madeBy();
+        return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
+    }
+
     private void wasMadeBy(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
             row.setMadeBy(time);
@@ -294,7 +311,7 @@ public final class LockedOutflow {
 
     /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
     private @Nullable Instant unexplainedSince() {
-        return outflow().kind() != Outflow.Kind.REFUND || row.getJobId() != null || row.getScope() == null
+        return row.getJobId() != null || row.getScope() == null
                 ? null
                 : sql.fetchValue(
                         OUTFLOWS.COUNTED_AT,

@@ -2,7 +2,6 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
@@ -165,7 +164,7 @@ public final class Payments {
 
     /**
      * Books a dispute that the caller reports as lost. Only two operators can undo that. It leaves the provider's reports alone.
-     * Idempotent by {@code disputeId}, whose first amount stays. Does nothing if this caller has no such payment.
+     * Idempotent by {@code disputeId}, whose highest amount stays; one that operators have dismissed is in doubt again. Does nothing if this caller has no such payment.
      *
      * @param disputeId of the same form as an operation key
      * @param lostMinor above zero, in the payment's currency; null for the whole payment
@@ -175,15 +174,7 @@ public final class Payments {
             Money lost = lostMinor == null
                     ? payment.captured()
                     : new Money(lostMinor, payment.captured().currency());
-            Disputes.store(
-                    transactions,
-                    payment.at(),
-                    new Dispute(
-                            Disputes.OF_CALLER + disputeId,
-                            List.of(payment.at().providerPaymentId()),
-                            Dispute.Status.LOST,
-                            lost,
-                            null));
+            Disputes.storeCallersLoss(transactions, payment, disputeId, lost);
         });
     }
 

@@ -1,9 +1,9 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.Outflow.Kind;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Outflows;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The rules about the provider's refund that {@code confirm_succeeded} names. */
 record BookingRules(Situation situation) {
 
-    /** One operator may only book the confirmed outflow that pays an approved refund already, within the threshold. */
+    /** One operator may only book the confirmed outflow that pays an approved refund already and is not pending, within the threshold. */
     boolean needsTwo(Details details, Staff staff) {
         OutflowsRecord row = booked(details);
         Money moved = details.moved(situation.ordered());
@@ -28,7 +28,7 @@ record BookingRules(Situation situation) {
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
-                || situation.books().difference(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
+                || Outflows.of(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(situation.sql(), situation.row(), situation.history())
                 || !moved.currency().equals(situation.ordered().currency())
                 || !staff.mayDecideAlone(situation.ordered())

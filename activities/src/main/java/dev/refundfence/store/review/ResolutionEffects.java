@@ -19,6 +19,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
@@ -98,6 +99,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (cause == Cause.BOTH_OWED) {
                     answerBothOwed();
                     if (!rules.resumesSend()) {
+                        Balances.recount(sql(), row.getScope(), row.getPaymentId());
                         return;
                     }
                 }

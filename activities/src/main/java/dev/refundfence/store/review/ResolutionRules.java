@@ -151,7 +151,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         boolean restsOnOtherMoney = resolution == Resolution.ALREADY_PAID
                 || (resolution == Resolution.PAID_ANOTHER_WAY && !isTransferConfirmed());
         return restsOnOtherMoney
-                        && contract.terms().readsPayment()
+                        && contract.showsOutflows()
                         && !situation.history().isAccountGone()
                 ? new PaymentQuery(
                         payment.getProvider(),

@@ -58,6 +58,32 @@ class LedgerRepliesTest {
         assertThat(lookedUp(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
     }
 
+    @Test
+    void the_id_of_a_debit_is_not_found_as_a_refund() {
+        var result = LedgerReplies.toFind(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
+
+        assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+    }
+
+    @Test
+    void a_webhook_says_by_when_its_refund_was_made() {
+        String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
+                .formatted(entry("OK", 1500));
+
+        assertThat(LedgerReplies.report("evt", LedgerBody.ofEvent(event))
+                        .refund()
+                        .madeBy())
+                .isEqualTo("2026-11-30T12:00:00.123456Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
+    void a_refusal_for_too_little_left_is_a_hint_about_the_payment(String status, boolean isHint) {
+        var result = LedgerReplies.toSend(order(null), answered(200, entry(status, 0)));
+
+        assertThat(result.reply().hint() != null).isEqualTo(isHint);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "OK, nothing_to_refund",

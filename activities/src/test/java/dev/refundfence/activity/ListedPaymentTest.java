@@ -1,0 +1,84 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.Resolutions;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A payment that cannot be read, but whose refunds can be listed. The provider refuses our refund of 30.00 EUR. */
+@Tag("service")
+class ListedPaymentTest {
+    private final StoreFixture store = StoreFixture.shared();
+    private PaymentHint hint;
+    private boolean silent;
+
+    private final DashboardProvider provider = new DashboardProvider("listed") {
+        @Override
+        public ProviderResult send(CallOrder order) {
+            return new ProviderResult(
+                    new Declined("refused"), new CallResult.Reply("400", null, "{}", null, null, hint));
+        }
+
+        @Override
+        public ProviderResult lookUp(CallOrder order, Way way) {
+            return silent ? silence() : super.lookUp(order, way);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void a_refusal_that_tells_of_other_money_is_followed_up_in_the_list() {
+        hint = new PaymentHint(List.of(), new Money(0, "EUR"));
+        provider.make(null, 10_000);
+        refused();
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 10000");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_transfer_needs_the_list_and_is_stopped_by_a_refund_that_only_the_list_shows() {
+        long job = refused();
+        provider.make(null, 2_000);
+
+        silent = true;
+        assertThat(obstacleToTransfer(job)).isEqualTo(Obstacle.PAYMENT_UNREAD);
+        silent = false;
+        assertThat(List.of(obstacleToTransfer(job), obstacleToTransfer(job)))
+                .containsExactly(Obstacle.REVIEW_CHANGED, Obstacle.MAY_BE_PAID);
+    }
+
+    private long refused() {
+        long job = books.accept(3_000);
+        books.turn(job);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    private Obstacle obstacleToTransfer(long job) {
+        ResolutionAnswer answer = books.resolutions.propose(
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+        return answer instanceof ResolutionAnswer.Refused refused ? refused.obstacle() : null;
+    }
+}
