@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import static dev.refundfence.store.inbox.OutflowLookUps.NO_WAY;
 
+import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -113,14 +114,11 @@ public final class OutflowCalls {
                     payment.at().provider(),
                     gateway.account(),
                     result.reports().stream()
-                            .filter(event ->
-                                    !outflow.reference().equals(event.about().providerRefundId()))
+                            .filter(event -> !shows(event, outflow))
                             .toList());
         }
-        Optional<ProviderEvent> shown = result.reports().stream()
-                .filter(event -> event.refund() != null
-                        && event.refund().providerRefundId().equals(outflow.reference()))
-                .findFirst();
+        Optional<ProviderEvent> shown =
+                result.reports().stream().filter(event -> shows(event, outflow)).findFirst();
         if (shown.isEmpty()) {
             return unshown(claim, result.outcome(), contract);
         }
@@ -149,7 +147,7 @@ public final class OutflowCalls {
             return gateway.find(id);
         }
         if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
-            return PaymentReader.list(gateway, payment.at(), payment.captured(), id);
+            return Listing.upTo(gateway, query(payment), id);
         }
         if (!ways.contains(Way.MERCHANT_REFERENCE) || order == null) {
             return new ProviderResult(NO_WAY, null);
@@ -169,15 +167,7 @@ public final class OutflowCalls {
     /** Reads the payment, which shows its disputes and explains its total. */
     private Ending read(ProviderGateway gateway, Claim claim, Payment payment) {
         ProviderContract contract = gateway.contract();
-        Payment.At at = payment.at();
-        PaymentResult result = new PaymentReader(providers, inbox)
-                .read(new PaymentQuery(
-                        at.provider(),
-                        at.account(),
-                        at.providerPaymentId(),
-                        new Money(0, payment.captured().currency()),
-                        null,
-                        null));
+        PaymentResult result = new PaymentReader(providers, inbox).read(query(payment));
         if (!(result.read() instanceof PaymentRead.Shown shown)) {
             return unshown(claim, ((PaymentRead.NoAnswer) result.read()).notSent(), contract);
         }
@@ -185,7 +175,7 @@ public final class OutflowCalls {
         // A provider that says "the customer has it" and then shows nothing has not explained itself.
         boolean explained = shown.refunds() == PaymentRead.Refunds.EXPLAINED
                 && (outflow.amount() != null
-                        || result.refunds().stream().anyMatch(PaymentReader::mayHavePaid)
+                        || result.refunds().stream().anyMatch(OutflowCalls::mayHavePaid)
                         || !result.disputes().isEmpty());
         Optional<ReportedRefund.Status> status = outflow.kind() == Outflow.Kind.UNEXPLAINED
                 ? Optional.of(ReportedRefund.Status.FAILED).filter(noMoreMoney -> explained)
@@ -197,5 +187,24 @@ public final class OutflowCalls {
                 found -> lookUps.writeStatus(claim, found, contract),
                 () -> lookUps.writeUnshown(claim, new ProviderOutcome.NotFound("in the payment"), contract));
         return Ending.DONE;
+    }
+
+    private static boolean shows(ProviderEvent event, Outflow outflow) {
+        return event.refund() != null && event.refund().providerRefundId().equals(outflow.reference());
+    }
+
+    private static boolean mayHavePaid(ProviderEvent listed) {
+        return listed.refund() == null || listed.refund().status() != ReportedRefund.Status.FAILED;
+    }
+
+    private static PaymentQuery query(Payment payment) {
+        Payment.At at = payment.at();
+        return new PaymentQuery(
+                at.provider(),
+                at.account(),
+                at.providerPaymentId(),
+                new Money(0, payment.captured().currency()),
+                null,
+                null);
     }
 }

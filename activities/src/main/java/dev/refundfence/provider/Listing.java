@@ -5,18 +5,25 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.OperationKey;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Ambiguous;
 import dev.refundfence.refund.ProviderOutcome.Failed;
 import dev.refundfence.refund.ProviderOutcome.NotFound;
 import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.refund.RefundKey;
+import dev.refundfence.refund.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +138,27 @@ public final class Listing {
             }
         }
         return new ProviderResult(TOO_LONG, reply);
+    }
+
+    /** Lists a payment's refunds until one has this id, or all of them if it is null. After a whole list the outcome is {@code NotFound}. */
+    public static ProviderResult upTo(ProviderGateway gateway, PaymentQuery payment, @Nullable String id) {
+        // An order whose key no refund has.
+        var none = new RefundKey(
+                new Scope("none"), new OperationKey(UUID.randomUUID().toString()));
+        ProviderResult listed = gateway.lookUp(
+                new CallOrder(
+                        none,
+                        payment.provider(),
+                        ProviderKey.uuid(none),
+                        payment.providerPaymentId(),
+                        payment.amount(),
+                        id,
+                        null,
+                        null),
+                Way.LIST_BY_PAYMENT);
+        return listed.outcome() instanceof Ambiguous
+                ? new ProviderResult(new NotFound("in the payment's list"), null, listed.reports())
+                : listed;
     }
 
     /** The outcome if this part of the list contains our refund; else empty. */

@@ -3,6 +3,7 @@ package dev.refundfence.provider;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult.Reply;
 import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
@@ -67,12 +68,24 @@ public interface ProviderGateway {
     }
 
     /**
-     * Reads a payment. Called before each send and each transfer if the contract's {@code readsPayment} says so.
+     * Reads a payment. Called before each send if the contract {@code readsPayment}, and before a transfer or after a hint if it
+     * {@link ProviderContract#showsOutflows}. The default only lists the refunds, and doubts no registered amount.
      *
      * @throws IllegalArgumentException for a malformed payment id
      */
     default PaymentResult readPayment(PaymentQuery query) {
-        return new PaymentResult(PaymentRead.NONE, List.of(), List.of());
+        ProviderResult listed = Listing.upTo(this, query, null);
+        PaymentRead read = switch (listed.outcome()) {
+            case ProviderOutcome.NotFound whole ->
+                new PaymentRead.Shown(
+                        new Money(Money.MAX_MINOR, query.amount().currency()),
+                        null,
+                        false,
+                        PaymentRead.Refunds.EXPLAINED);
+            case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
+            default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
+        };
+        return new PaymentResult(read, listed.reports(), List.of());
     }
 
     /**

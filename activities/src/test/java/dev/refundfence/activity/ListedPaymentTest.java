@@ -7,7 +7,9 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderContract.Way;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -67,6 +69,28 @@ class ListedPaymentTest {
         silent = false;
         assertThat(List.of(obstacleToTransfer(job), obstacleToTransfer(job)))
                 .containsExactly(Obstacle.REVIEW_CHANGED, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void a_return_in_a_list_is_looked_up_although_the_entry_is_named_by_its_key_only() {
+        var outside = provider.make(null, 2_000);
+        books.tell(provider.event(outside, DashboardProvider.Form.FULL));
+        books.lookUp();
+        outside.status = ReportedRefund.Status.FAILED;
+        ProviderEvent full = provider.event(outside, DashboardProvider.Form.FULL);
+
+        books.inbox.storeListed(
+                StoreFixture.LEDGER,
+                provider.name,
+                List.of(new ProviderEvent(
+                        full.id(),
+                        new ProviderEvent.About(outside.id, null),
+                        full.meaning(),
+                        full.reply(),
+                        full.refund())));
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
     }
 
     private long refused() {

@@ -90,10 +90,15 @@ final class OnePayment {
 
     /** An operator asks for a refund, and another approves it. Returns its id. */
     long askAsOperator(long minor) {
+        return askAsOperator(minor, () -> {});
+    }
+
+    long askAsOperator(long minor, Runnable beforeApproval) {
         RefundRequest request = StoreFixture.request(name, minor);
         long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
                 .refund()
                 .jobId();
+        beforeApproval.run();
         var approvals = new Approvals(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
         approvals.approve(request.key(), approvals.waiting(request.key()).digest(), "bob");
         return job;

@@ -109,4 +109,19 @@ class OperatorsRefundTest extends ReadablePayment {
 
         assertThat(turn(shops)).isEqualTo("manual_review");
     }
+
+    @Test
+    void an_approved_refund_is_stopped_by_one_that_its_approver_has_not_seen() {
+        long operators = books.askAsOperator(3_000);
+        long shops = books.accept(2_500);
+
+        assertThat(List.of(turn(operators), turn(shops))).containsExactly("manual_review", "succeeded");
+    }
+
+    @Test
+    void but_not_by_one_that_the_approver_has_seen() {
+        long operators = books.askAsOperator(3_000, () -> turn(books.accept(3_000)));
+
+        assertThat(turn(operators)).isEqualTo("succeeded");
+    }
 }

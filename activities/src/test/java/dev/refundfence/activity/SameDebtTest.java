@@ -158,6 +158,24 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void booking_a_late_success_does_not_close_the_case_that_other_money_has_paid_it_too() {
+        long job = failed();
+        refundInDashboard();
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+        var late = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        books.tell(provider.event(late, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(late.id, null));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
     void both_owed_closes_the_case_about_its_suspect() {
         long job = failed();
         refundInDashboard();

@@ -201,11 +201,14 @@ final class Judge {
         compare("M4 ", books, cases);
     }
 
-    // The product cannot tell an operator's request for a new debt from one in place of the shop's unpaid refund.
+    // The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal
+    // refund.
     private boolean mayBeReplacement() {
-        return !truth.requests(request -> request.asker == Asker.OPERATOR).isEmpty()
-                && !truth.requests(request -> request.asker == Asker.SHOP && request.heard != Heard.SUCCEEDED)
-                        .isEmpty();
+        return truth.requests(request -> request.asker == Asker.OPERATOR).stream()
+                .anyMatch(operators -> !truth.requests(request -> request.acceptedAt > operators.acceptedAt
+                                || (request.asker == Asker.SHOP
+                                        && (request.heard != Heard.SUCCEEDED || request.cents == operators.cents)))
+                        .isEmpty());
     }
 
     /** When two operators who know the truth have done what they can. */

@@ -187,7 +187,8 @@ public final class Rows {
     /** Makes the hints about the payment's outflows older; {@code time}: as in INTERVAL. */
     public void hintsAge(String paymentId, String time) {
         execute("UPDATE outflows SET hinted_at = hinted_at - INTERVAL " + time
-                + ", first_denied_at = first_denied_at - INTERVAL " + time + " WHERE payment_id = '" + paymentId + "'");
+                + ", first_denied_at = first_denied_at - INTERVAL " + time + " WHERE '" + paymentId
+                + "' IN (payment_id, provider_account)");
     }
 
     public void isDue(long jobId) {

@@ -79,7 +79,9 @@ record Story(
         if (elsewhere >= refund().amountMinor()) {
             return "The customer probably has the money: at least as much has left this payment in another way.";
         }
-        if (isUnpaid() && standing.outflows().stream().anyMatch(own -> own.state() != Outflow.State.REVERSED)) {
+        if (isUnpaid()
+                && standing.outflows().stream()
+                        .anyMatch(own -> own.state() != Outflow.State.REVERSED && !isOnlyProposed(own))) {
             return "Money was reported for this refund all the same, so the customer may have it.";
         }
         if (standing.suspects().stream().anyMatch(suspect -> suspect.state() == Outflow.State.REVERSED)) {
@@ -88,6 +90,10 @@ record Story(
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty()
                 ? ""
                 : "Other money from the same payment may have paid it already.";
+    }
+
+    private boolean isOnlyProposed(Entry own) {
+        return proposal() != null && own.kind() == Outflow.Kind.TRANSFER && own.state() == Outflow.State.REPORTED;
     }
 
     /** The largest first, so that small ones cannot push them off the page. */
@@ -151,7 +157,7 @@ record Story(
             return List.of(Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
                             .contains(Resolution.of(proposal.resolution()))
                     && report != null
-                    && !report.outcome().equals("failed");
+                    && !List.of("failed", "declined").contains(report.outcome());
         }
         return report == null
                 || !proposal.providerRefundId().equals(report.providerRefundId())

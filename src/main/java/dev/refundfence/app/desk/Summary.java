@@ -109,7 +109,7 @@ record Summary(String known, String unknown, String next) {
                         ? WHAT_RECEIVED
                         : "When it will be sent. This refund has not been paid so far.",
                 story.standing().proposal() == null
-                        ? "One of us checks it and decides. Nothing more is sent until then."
+                        ? "One of us checks it and decides. This refund is not sent until then."
                         : "We have decided what to do, and a second person must approve it.");
     }
 

@@ -156,6 +156,7 @@ class DecisionPagesTest {
         String dispute = option(ann.open(page), "Lost dispute");
 
         ann.open(page).decide(CORRECT, "dismiss_outflow", "dismiss_outflow", dispute);
+        assertThat(bob.open(page).text()).contains("last answer does not agree");
         assertThat(bob.open(page).send(APPROVE).text()).contains("Does not count", "Left €100.00");
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", dispute);

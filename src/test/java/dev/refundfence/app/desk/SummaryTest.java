@@ -85,6 +85,7 @@ class SummaryTest {
                 minor,
                 null,
                 Outflow.Source.EVENT,
+                null,
                 false,
                 NOW);
     }

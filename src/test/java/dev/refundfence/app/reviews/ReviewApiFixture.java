@@ -159,7 +159,12 @@ final class ReviewApiFixture implements AutoCloseable {
                                     transactions,
                                     ReviewApiFixture::contract,
                                     query -> new PaymentRead.Shown(
-                                            query.amount(), null, false, PaymentRead.Refunds.EXPLAINED),
+                                            new Money(
+                                                    Money.MAX_MINOR,
+                                                    query.amount().currency()),
+                                            null,
+                                            false,
+                                            PaymentRead.Refunds.EXPLAINED),
                                     STAFF));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);

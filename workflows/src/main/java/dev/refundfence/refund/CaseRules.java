@@ -148,7 +148,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */
     private List<Outflow> confirmedFor(Refund refund) {
         Stream<Outflow> others = answers.stream()
-                .filter(answer -> refund.paidAnotherWay() && answer.paid() && answer.refundId() == refund.id())
+                .filter(answer -> refund.isToldPaid() && answer.paid() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
         return Stream.concat(books.paying(refund).stream(), others)

@@ -24,6 +24,7 @@ public final class PaymentBooks {
     /**
      * A refund, which says what became of an order.
      *
+     * @param approvedAt when an approver allowed it, who saw the payment's other refunds; null if none has
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param refused whether it was refused at acceptance, so that it was never owed
@@ -35,6 +36,7 @@ public final class PaymentBooks {
             String operationKey,
             long amountMinor,
             Instant acceptedAt,
+            @Nullable Instant approvedAt,
             RefundState state,
             boolean byOperator,
             boolean sent,
@@ -70,7 +72,7 @@ public final class PaymentBooks {
             Instant at) {
         /** Whether it is about that outflow as it is now. One that has begun to count again is new to the operators. */
         boolean knew(Outflow outflow) {
-            return Objects.equals(outflowId, outflow.id()) && !at.isBefore(Objects.requireNonNull(outflow.countedAt()));
+            return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
         }
     }
 
@@ -100,6 +102,7 @@ public final class PaymentBooks {
      * @param amount as reported; null if unknown
      * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
      * @param operationKey the refund that it pays; null if none
+     * @param proven what the provider has last proven; null if nothing
      * @param inDoubt whether a hint about it waits for its proof
      * @param since since when it counts; null if it never did
      */
@@ -112,6 +115,7 @@ public final class PaymentBooks {
             long countedMinor,
             @Nullable String operationKey,
             Outflow.Source source,
+            ReportedRefund.@Nullable Status proven,
             boolean inDoubt,
             @Nullable Instant since) {}
 
@@ -179,8 +183,14 @@ public final class PaymentBooks {
                 && !outflow.assigned()
                 && (refund.sent() || refund.state() == RefundState.SUCCEEDED)
                 && !refund.endedUnpaid()
+                && !isBookedButPending(outflow)
                 && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
+    }
+
+    /** Whether the caller heard of its success, but the customer does not have it yet and may be paid in another way. */
+    boolean isBookedButPending(Outflow outflow) {
+        return isBooked(outflow) && outflow.status().proven() == ReportedRefund.Status.PENDING;
     }
 
     /** Whether an operator may have asked for the debt of an unpaid or deferred request, before or after that one, for which the caller may ask again too. */
@@ -249,6 +259,7 @@ public final class PaymentBooks {
                 outflow.counts() ? counted(outflow) : 0,
                 refund == null ? null : refund.operationKey(),
                 outflow.source(),
+                outflow.status().proven(),
                 outflow.status().isInDoubt(),
                 outflow.countedAt());
     }

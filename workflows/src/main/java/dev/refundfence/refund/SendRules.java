@@ -163,11 +163,11 @@ public final class SendRules {
             return new Refused(
                     StopReason.REFUNDED_OUTSIDE, suspects.getLast().describe() + " may have paid the same debt");
         }
-        List<PaymentBooks.Refund> between = books.suspects(refund).paidInBetween();
-        if (!between.isEmpty()) {
+        List<PaymentBooks.Refund> overlooked = books.suspects(refund).overlooked();
+        if (!overlooked.isEmpty()) {
             return new Refused(
                     StopReason.REFUNDED_OUTSIDE,
-                    "refund " + between.getLast().operationKey() + " may have paid the same debt");
+                    "refund " + overlooked.getLast().operationKey() + " may have paid the same debt");
         }
         List<PaymentBooks.Refund> replacements = books.suspects(refund).openReplacements();
         return replacements.isEmpty()

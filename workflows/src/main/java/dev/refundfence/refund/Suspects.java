@@ -31,6 +31,7 @@ public final class Suspects {
         Instant firstAsked = books.firstAsked(refund);
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
+                        || books.isBookedButPending(outflow)
                         || books.counted(outflow) == refund.amountMinor()
                         || !outflow.learntAt().isBefore(firstAsked))
                 .toList();
@@ -85,14 +86,25 @@ public final class Suspects {
                 .toList();
     }
 
-    /** Those of {@link #laterRefunds} that stop this one's send: the sent or paid ones of which its asker may not have known. */
-    public List<Refund> paidInBetween() {
-        return laterRefunds().stream()
-                .filter(other -> refund.byOperator()
-                        ? other.id() < refund.id() && !books.mayReplaceAnother(other)
-                        : other.byOperator())
-                .filter(other -> other.sent() || other.isToldPaid())
-                .toList();
+    /** Those of {@link #laterRefunds} that stop this one's send, because its asker or approver may not have known of them. */
+    public List<Refund> overlooked() {
+        return laterRefunds().stream().filter(this::stopsSend).toList();
+    }
+
+    private boolean stopsSend(Refund other) {
+        boolean mayBePaid = other.sent() || other.isToldPaid();
+        if (!refund.byOperator()) {
+            return other.byOperator() && mayBePaid;
+        }
+        if (other.id() < refund.id()) {
+            return mayBePaid && !books.mayReplaceAnother(other);
+        }
+        // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
+        // one.
+        boolean yields = other.byOperator()
+                || books.mayReplaceAnother(refund)
+                || (refund.sent() && other.amountMinor() == refund.amountMinor());
+        return PaymentBooks.isBefore(refund.approvedAt(), other.acceptedAt()) && (mayBePaid || !yields);
     }
 
     private boolean isAlsoOwed(Refund other) {

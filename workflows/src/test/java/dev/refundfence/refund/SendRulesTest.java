@@ -127,6 +127,7 @@ class SendRulesTest {
                                 "this",
                                 30,
                                 ACCEPTED,
+                                null,
                                 RefundState.RUNNING,
                                 false,
                                 false,
@@ -135,14 +136,14 @@ class SendRulesTest {
                                 false,
                                 null),
                         new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, other, false, true, false, unpaid, false, null)),
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, unpaid, false, null)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
                         : List.of());
     }
 
-    /** From a fact such as "30 before", "hint of 5 after" or "lost after". */
+    /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */
     private static Outflow outflow(long id, String fact) {
         String word = fact.replaceAll(" .*", "");
         Outflow.Kind kind = switch (word) {

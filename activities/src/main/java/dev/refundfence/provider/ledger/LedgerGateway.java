@@ -2,23 +2,32 @@ package dev.refundfence.provider.ledger;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Way;
 import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.signature.Signable;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
 public final class LedgerGateway implements ProviderGateway {
@@ -119,6 +128,44 @@ public final class LedgerGateway implements ProviderGateway {
         return isTxId(providerRefundId)
                 ? LedgerReplies.toFind(providerRefundId, get(settings.at("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
+    }
+
+    /** Reads the debit, and then lists its refunds. A debit that is missing, refused or of another wallet has captured nothing. */
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
+        Replied reply = get(settings.at("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
+        LedgerBody body = LedgerBody.of(reply == null ? "" : reply.body());
+        LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
+        if (debit == null
+                ? reply == null || reply.status() != 404 || !body.code().equals("not_found")
+                : !Money.isCurrency(debit.currency())) {
+            return unlisted(new PaymentRead.NoAnswer(LedgerReplies.unread(reply, body)));
+        }
+        if (debit == null
+                || !debit.op().equals("DEBIT")
+                || !debit.status().equals("OK")
+                || !debit.accountId().equals(payment.accountId())) {
+            return unlisted(
+                    new PaymentRead.Shown(new Money(0, query.amount().currency()), null, false, Refunds.EXPLAINED));
+        }
+        PaymentResult listed = ProviderGateway.super.readPayment(query);
+        if (listed.read() instanceof PaymentRead.NoAnswer) {
+            return listed;
+        }
+        long shown = listed.refunds().stream()
+                .flatMap(event -> Stream.ofNullable(event.refund()))
+                .filter(refund -> refund.status() == ReportedRefund.Status.SUCCEEDED)
+                .flatMap(refund -> Stream.ofNullable(refund.amount()))
+                .mapToLong(Money::minor)
+                .sum();
+        Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        return new PaymentResult(
+                new PaymentRead.Shown(debit.amount(), null, false, refunds), listed.refunds(), List.of());
+    }
+
+    private static PaymentResult unlisted(PaymentRead read) {
+        return new PaymentResult(read, List.of(), List.of());
     }
 
     static boolean isTxId(String text) {

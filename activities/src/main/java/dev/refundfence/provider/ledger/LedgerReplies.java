@@ -147,6 +147,13 @@ final class LedgerReplies {
         };
     }
 
+    /** Why a debit could not be read. {@code reply} is null if there was none. */
+    static NotSent unread(@Nullable Replied reply, LedgerBody body) {
+        return reply != null && ofRejected(reply, body) instanceof NotSent rejected
+                ? rejected
+                : new NotSent("the debit could not be read");
+    }
+
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
     static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(

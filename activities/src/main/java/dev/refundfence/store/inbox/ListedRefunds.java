@@ -7,6 +7,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
@@ -19,7 +20,7 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Those that are neither proven nor reserved. Two statements for all, because each concurrent refund of a payment lists the others. */
+    /** Those that are neither proven nor reserved, nor failures of which we never heard. Two statements for all, because each concurrent refund of a payment lists the others. */
     static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
         Map<String, Money> reserved = sql.select(
                         REFUND_JOBS.PROVIDER_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.CURRENCY)
@@ -34,7 +35,8 @@ final class ListedRefunds {
                 .from(OUTFLOWS)
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
                 .and(OUTFLOWS.REFERENCE.in(listed.stream()
-                        .flatMap(event -> Stream.ofNullable(event.about().providerRefundId()))
+                        .flatMap(event -> Stream.ofNullable(event.refund()))
+                        .map(ReportedRefund::providerRefundId)
                         .toList()))
                 .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
         return listed.stream()
@@ -42,6 +44,10 @@ final class ListedRefunds {
                         || !event.reply()
                                 .amount()
                                 .equals(reserved.get(event.about().providerKey())))
+                // Some providers list the requests that they refused.
+                .filter(event -> event.refund() == null
+                        || event.refund().status() != ReportedRefund.Status.FAILED
+                        || proven.containsKey(event.refund().providerRefundId()))
                 .filter(event -> event.refund() == null
                         || !event.refund()
                                 .status()

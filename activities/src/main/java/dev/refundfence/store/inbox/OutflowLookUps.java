@@ -280,8 +280,9 @@ public final class OutflowLookUps {
             if (outflow.row().getAttempt() != claim.attempt()) {
                 return false;
             }
+            boolean wasOverdue = outflow.row().getOverdue();
             conclude(outflow, result.apply(outflow), unshown, contract);
-            if (outflow.row().getScope() == null && outflow.row().getOverdue()) {
+            if (outflow.row().getScope() == null && outflow.row().getOverdue() && !wasOverdue) {
                 Transactions.afterCommit(
                         sql,
                         () -> LOG.warn(
@@ -302,12 +303,16 @@ public final class OutflowLookUps {
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
+        // Nobody has a case for an outflow without a payment, so only an answer ends its look-ups.
+        boolean staysOrphan = outflow.row().getScope() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered
                 && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
-                pointless || givenUp ? null : status.pause(countedAt, contract.timeLimits(), outflow.now()),
+                pointless || staysOrphan || givenUp
+                        ? null
+                        : status.pause(countedAt, contract.timeLimits(), outflow.now()),
                 retryAfter == null ? Duration.ZERO : Collections.min(List.of(retryAfter, Backoff.LONGEST_ASKED_FOR)));
     }
 

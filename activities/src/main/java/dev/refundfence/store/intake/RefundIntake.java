@@ -111,8 +111,8 @@ public final class RefundIntake {
         }
         // The caller may ask again, and somebody may pay the customer meanwhile.
         if (operator == null
-                && answer instanceof Refused refused
-                && !refused.code().isStored()) {
+                && (answer instanceof Conflict
+                        || (answer instanceof Refused refused && !refused.code().isStored()))) {
             transactions.write(sql -> sql.update(PAYMENTS)
                     .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
                     .where(

@@ -15,6 +15,7 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Balances {
 
+    // A rejection closes the refund, so the newest decision about an open one is an approval.
+    private static final Field<Instant> APPROVED_AT = DSL.field(DSL.select(DSL.max(REFUND_APPROVALS.AT))
+                    .from(REFUND_APPROVALS)
+                    .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
+            .as("approved_at");
+
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
+            APPROVED_AT,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
             REFUND_JOBS.OPERATION_KEY,
@@ -219,7 +227,7 @@ public final class Balances {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(ids))
                 .orderBy(REFUND_JOBS.ID)
-                .fetchGroups(REFUND_JOBS.PAYMENT_ID, row -> refund(row.into(REFUND_JOBS)));
+                .fetchGroups(REFUND_JOBS.PAYMENT_ID, row -> refund(row.into(REFUND_JOBS), row.get(APPROVED_AT)));
         Map<String, List<PaymentBooks.Answer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
                 .where(SUSPECT_ANSWERS.SCOPE.eq(scope), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
                 .fetchGroups(
@@ -244,13 +252,14 @@ public final class Balances {
                 : new Money(job.getMovedMinor(), Objects.requireNonNullElse(job.getMovedCurrency(), job.getCurrency()));
     }
 
-    private static PaymentBooks.Refund refund(RefundJobsRecord row) {
+    private static PaymentBooks.Refund refund(RefundJobsRecord row, @Nullable Instant approvedAt) {
         RefundState state = RefundState.of(row.getState());
         return new PaymentBooks.Refund(
                 row.getId(),
                 row.getOperationKey(),
                 row.getAmountMinor(),
                 row.getCreatedAt(),
+                approvedAt,
                 state,
                 row.getRequestedBy() != null,
                 row.getFirstSentAt() != null,

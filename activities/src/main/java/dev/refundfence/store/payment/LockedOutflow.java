@@ -125,7 +125,7 @@ public final class LockedOutflow {
         boolean names = job != null || !told.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyPeople && names;
         if (names
-                && !row.getOverruled()
+                && (!row.getOverruled() || (fromProvider && !outflow().counts()))
                 && (fromProvider
                         || (row.getScope() == null
                                 && (onlyPeople || Outflows.paymentIds(row).isEmpty())))) {
@@ -249,7 +249,6 @@ public final class LockedOutflow {
         List<String> ids = Outflows.paymentIds(row);
         return row.getScope() != null
                 || (row.getProven() == null
-                        && !row.getOverdue()
                         && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
     }
 

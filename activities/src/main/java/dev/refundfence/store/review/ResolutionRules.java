@@ -187,8 +187,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         "the provider took this payment in " + shown.captured().currency()
                                 + ", so its refunds cannot be compared" + anyway);
             case PaymentRead.Shown shown
-            when shown.captured().minor() < situation.ordered().minor() ->
-                new Refused(Obstacle.PAYMENT_UNREAD, "the provider has captured only " + shown.captured() + anyway);
+            when shown.captured().minor() < situation.payment().getCapturedMinor() ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider shows only " + shown.captured() + " as captured under this payment's id"
+                                + anyway);
             case PaymentRead.Shown shown when shown.disputeOpen() -> DISPUTED;
             case PaymentRead.Shown shown ->
                 shown.refunds() == PaymentRead.Refunds.EXPLAINED

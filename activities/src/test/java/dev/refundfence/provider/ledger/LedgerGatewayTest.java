@@ -18,6 +18,8 @@ import dev.refundfence.provider.RawServer.Reaction;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderContract.Resend;
 import dev.refundfence.refund.ProviderContract.Way;
@@ -36,6 +38,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests that the adapter sends to a raw server, and the outcomes of its replies. */
@@ -227,6 +230,29 @@ class LedgerGatewayTest {
             assertThat(ledger.find(id).outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
             ledger.find("../accounts/wallet-1");
             assertThat(server.requests()).hasSize(3);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OK,                 wallet-1, 1500, 1500 EXPLAINED",
+        "OK,                 wallet-1, 1501, 1500 UNEXPLAINED",
+        "OK,                 wallet-2, 0,    0 EXPLAINED",
+        "INSUFFICIENT_FUNDS, wallet-1, 0,    0 EXPLAINED"
+    })
+    void a_read_shows_what_the_debit_took_and_whether_its_list_explains_its_total(
+            String status, String wallet, long refunded, String expected) throws IOException {
+        String debit =
+                LedgerOrders.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
+        try (RawServer server = new RawServer(
+                RawServer.answering(200, debit),
+                RawServer.answering(200, "{\"items\":[" + LedgerOrders.entry("OK", 1500) + "]}"))) {
+            var query = new PaymentQuery("ledger", "any", "wallet-1/debit-1", new Money(100, "TWD"), null, null);
+
+            var shown = (PaymentRead.Shown)
+                    gateway(server.address()).readPayment(query).read();
+
+            assertThat(shown.captured().minor() + " " + shown.refunds()).isEqualTo(expected);
         }
     }
 }
