@@ -48,6 +48,7 @@ abstract class ReadablePayment {
     /** Runs when a send has been carried out and its reply has not arrived. */
     Runnable duringSend = () -> {};
 
+    PaymentQuery lastQuery;
     private int reads;
 
     final DashboardProvider provider = new DashboardProvider("overlooked-" + NUMBER.incrementAndGet()) {
@@ -69,6 +70,7 @@ abstract class ReadablePayment {
         @Override
         public PaymentResult readPayment(PaymentQuery query) {
             reads++;
+            lastQuery = query;
             var result = new PaymentResult(
                     answer,
                     refunds.stream()

@@ -176,6 +176,16 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void money_after_a_confirmed_transfer_is_a_case_although_the_transfer_has_not_closed_its_refund() {
+        proposeTransfer(failed());
+        confirm(Outflow.Kind.TRANSFER);
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactlyInAnyOrder("succeeded_after_failed", "paid_twice");
+    }
+
+    @Test
     void both_owed_closes_the_case_about_its_suspect() {
         long job = failed();
         refundInDashboard();

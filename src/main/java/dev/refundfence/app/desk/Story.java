@@ -93,7 +93,10 @@ record Story(
     }
 
     private boolean isOnlyProposed(Entry own) {
-        return proposal() != null && own.kind() == Outflow.Kind.TRANSFER && own.state() == Outflow.State.REPORTED;
+        Resolved proposal = proposal();
+        return proposal != null
+                && own.kind() == Outflow.Kind.TRANSFER
+                && own.reference().equals(Outflow.transferOf(proposal.id()));
     }
 
     /** The largest first, so that small ones cannot push them off the page. */

@@ -50,9 +50,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
     private Optional<Case> overlap(Outflow outflow) {
         for (Refund refund : refunds.reversed()) {
-            if (refund.isToldPaid()
-                    && !outflow.learntAt().isBefore(refund.acceptedAt())
-                    && hasOvertaken(outflow, refund)) {
+            boolean paid = refund.isToldPaid()
+                    || (refund.state().isClosed() && !confirmedFor(refund).isEmpty());
+            if (paid && !outflow.learntAt().isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
                 return Optional.of(
                         new Case(CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), ""));
             }

@@ -98,6 +98,11 @@ public record Outflow(
         }
     }
 
+    /** The reference of the transfer that the proposal with this id has recorded. */
+    public static String transferOf(long proposal) {
+        return "resolution-" + proposal;
+    }
+
     public State state() {
         return status.state();
     }

@@ -277,6 +277,7 @@ public final class PaymentBooks {
                         .filter(outflow -> outflow.counts()
                                 && (!isPlain(outflow)
                                         || isByOperator(outflow)
+                                        || outflow.status().isInDoubt()
                                         || (outflow.isConfirmed()
                                                 && outflow.status().proven() == null)))
                         .count();
@@ -298,11 +299,12 @@ public final class PaymentBooks {
                                 .reduce(0, PaymentBooks::plus));
     }
 
-    /** What the provider has proven as refunded. Hints, open sends and operators' bookings are left out: a false one would hide another. */
+    /** What the provider has proven as refunded. Hints, refunds in doubt, open sends and operators' bookings are left out: a false one would hide another. */
     public long refundedAtProvider() {
         return sum(outflow -> outflow.kind() == Kind.REFUND
                 && outflow.isConfirmed()
-                && outflow.status().proven() != null);
+                && outflow.status().proven() != null
+                && !outflow.status().isInDoubt());
     }
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */

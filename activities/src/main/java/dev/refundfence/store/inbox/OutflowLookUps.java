@@ -227,6 +227,12 @@ public final class OutflowLookUps {
             // Nothing is kept about other payments' refunds beyond their first report.
             if (changed && outflow.row().getScope() != null) {
                 EvidenceInbox.appendUnmatched(sql, source, shown);
+                PaymentsRecord payment = Balances.lock(
+                        sql, outflow.row().getScope(), outflow.row().getPaymentId());
+                // It may replace a refund of ours that has come back unreported, which their total hides.
+                if (contract.terms().readsPayment() && payment.getRefundedMinor() > 0) {
+                    Outflows.readAgain(sql, payment);
+                }
             }
             return Optional.empty();
         });

@@ -181,7 +181,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 sql(),
                 origin(),
                 Outflow.Kind.TRANSFER,
-                "resolution-" + proposed.row().getId());
+                Outflow.transferOf(proposed.row().getId()));
         transfer.belongTo(situation.payment());
         if (job != null) {
             transfer.pay(job.row());
