@@ -3,10 +3,17 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Our refund of 30.00 EUR comes back, and support refunds 30.00 in the dashboard. The provider's total does not change. */
+/** A refund of 30.00 EUR comes back, and an equal total or an earlier report could hide that. */
 @Tag("service")
 class HiddenReturnsTest extends ReadablePayment {
     @Test
@@ -29,5 +36,44 @@ class HiddenReturnsTest extends ReadablePayment {
         turn(books.accept(3_000));
 
         assertThat(lastQuery.knownRefundedMinor()).isZero();
+    }
+
+    @Test
+    void a_list_shows_each_time_that_a_refund_is_pending_again() {
+        turn(books.accept(3_000));
+
+        for (Status status : List.of(Status.PENDING, Status.SUCCEEDED, Status.PENDING)) {
+            provider.refunds.getFirst().status = status;
+            hint(0);
+            books.lookUp();
+
+            assertThat(books.cases()).hasSize(status == Status.PENDING ? 1 : 0);
+        }
+    }
+
+    @Test
+    void an_accepted_difference_opens_again_when_its_money_is_pending_again() {
+        long job = failed();
+        books.tell(provider.event(provider.make(null, 2_950), DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
+        Standing standing = store.resolutions.standing(payment);
+        store.decide(new Proposal(
+                payment,
+                standing.version(),
+                Resolution.ACCEPT_DIFFERENCE,
+                Details.ofCase(standing.cases().getFirst().id()),
+                new Proposal.Grounds("the ticket", "close enough"),
+                "ann"));
+        assertThat(books.cases()).isEmpty();
+
+        provider.refunds.getFirst().status = Status.PENDING;
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 }

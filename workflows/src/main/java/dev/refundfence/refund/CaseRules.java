@@ -21,7 +21,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             CaseReason reason = difference(refund);
             if (reason != null) {
                 List<String> paid = confirmedFor(refund).stream()
-                        .map(outflow -> outflow.id() + " " + outflow.amount())
+                        .map(outflow -> outflow.id() + " " + outflow.amount() + " " + isPendingAgain(outflow))
                         .toList();
                 String facts = refund.state() + " " + refund.booking() + " " + paid;
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));

@@ -213,7 +213,7 @@ public final class EvidenceInbox {
             ReportedRefund told = event.refund();
             if (answer instanceof InboxAnswer.SeenBefore
                     && told != null
-                    && transactions.read(sql -> Outflows.isSettledWithoutProof(sql, origin, told.providerRefundId()))) {
+                    && transactions.read(sql -> Outflows.isNewsAgain(sql, origin, told))) {
                 countAgain(origin, event.about(), told);
             }
         }

@@ -62,10 +62,13 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
-    /** Whether nobody doubts that refund any more, although the provider has proven nothing about it. Reads without a lock. */
-    public static boolean isSettledWithoutProof(DSLContext sql, Origin origin, String id) {
-        OutflowsRecord row = findRefund(sql, origin.provider(), origin.account(), id);
-        return row != null && row.getProven() == null && row.getHint() == null;
+    /** Whether a repeated report is news: nobody doubts the refund, and the provider has proven nothing, or a success that the report denies. Reads without a lock. */
+    public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund told) {
+        OutflowsRecord row = findRefund(sql, origin.provider(), origin.account(), told.providerRefundId());
+        return row != null
+                && row.getHint() == null
+                && (row.getProven() == null
+                        || (of(row).status().proven() == Status.SUCCEEDED && told.status() != Status.SUCCEEDED));
     }
 
     /** Whether more than a file says which refund it pays. */
