@@ -20,9 +20,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         for (Refund refund : refunds) {
             CaseReason reason = difference(refund);
             if (reason != null) {
-                List<String> paid = confirmedFor(refund).stream()
-                        .map(outflow -> outflow.id() + " " + outflow.amount() + " " + isPendingAgain(outflow))
-                        .toList();
+                List<String> paid =
+                        confirmedFor(refund).stream().map(this::facts).toList();
                 String facts = refund.state() + " " + refund.booking() + " " + paid;
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
             }
@@ -43,6 +42,11 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return cases;
     }
 
+    /** What operators accept about an outflow when they accept a case. */
+    private String facts(Outflow outflow) {
+        return outflow.id() + " " + outflow.amount() + " " + isPendingAgain(outflow) + " " + debtsClosedBy(outflow);
+    }
+
     private static boolean isOpenDispute(Outflow outflow) {
         return outflow.kind() == Kind.DISPUTE && outflow.status().proven() == ReportedRefund.Status.PENDING;
     }
@@ -53,8 +57,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             boolean paid = refund.isToldPaid()
                     || (refund.state().isClosed() && !confirmedFor(refund).isEmpty());
             if (paid && !outflow.learntAt().isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
-                return Optional.of(
-                        new Case(CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), ""));
+                return Optional.of(new Case(
+                        CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), facts(outflow)));
             }
         }
         // Such a transfer names no debt, and may be recorded long after it was made.
@@ -65,7 +69,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return transfers.isEmpty() || outflow.kind() == Kind.TRANSFER
                 ? Optional.empty()
                 : Optional.of(new Case(
-                        CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), transfers.toString()));
+                        CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), transfers + facts(outflow)));
     }
 
     private boolean hasOvertaken(Outflow outflow, Refund refund) {
@@ -131,6 +135,13 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** Whether it is known to be enough for all the refunds that it is said to have paid. */
     private boolean covers(Outflow outflow) {
+        Money amount = outflow.amount();
+        return amount != null
+                && amount.currency().equals(captured.currency())
+                && amount.minor() >= debtsClosedBy(outflow);
+    }
+
+    private long debtsClosedBy(Outflow outflow) {
         long debts = answers.stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
@@ -141,8 +152,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         long booked = outflow.assigned()
                 ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
                 : 0;
-        Money amount = outflow.amount();
-        return amount != null && amount.currency().equals(captured.currency()) && amount.minor() >= debts + booked;
+        return debts + booked;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

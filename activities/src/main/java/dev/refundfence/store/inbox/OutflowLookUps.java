@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.SortField;
 import org.jooq.impl.DSL;
@@ -227,15 +228,18 @@ public final class OutflowLookUps {
             // Nothing is kept about other payments' refunds beyond their first report.
             if (changed && outflow.row().getScope() != null) {
                 EvidenceInbox.appendUnmatched(sql, source, shown);
-                PaymentsRecord payment = Balances.lock(
-                        sql, outflow.row().getScope(), outflow.row().getPaymentId());
-                // It may replace a refund of ours that has come back unreported, which their total hides.
-                if (contract.terms().readsPayment() && payment.getRefundedMinor() > 0) {
-                    Outflows.readAgain(sql, payment);
-                }
+                lookForHiddenReturn(sql, outflow.row(), contract);
             }
             return Optional.empty();
         });
+    }
+
+    /** A refund made outside may replace one of ours that has come back unreported, which the provider's total hides. */
+    private static void lookForHiddenReturn(DSLContext sql, OutflowsRecord outside, ProviderContract contract) {
+        PaymentsRecord payment = Balances.lock(sql, outside.getScope(), outside.getPaymentId());
+        if (contract.terms().readsPayment() && payment.getRefundedMinor() > 0) {
+            Outflows.readAgain(sql, payment);
+        }
     }
 
     /** Whether a send may still arrive at a provider that would execute the failed refund again. */

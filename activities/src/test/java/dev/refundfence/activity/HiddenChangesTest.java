@@ -13,9 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A refund of 30.00 EUR comes back, and an equal total or an earlier report could hide that. */
+/** Changes that an equal total, an earlier report or an accepted case could hide. */
 @Tag("service")
-class HiddenReturnsTest extends ReadablePayment {
+class HiddenChangesTest extends ReadablePayment {
     @Test
     void the_report_of_the_dashboard_refund_causes_a_read_that_finds_the_return() {
         long job = books.accept(3_000);
@@ -60,6 +60,45 @@ class HiddenReturnsTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
+        acceptTheCase();
+
+        provider.refunds.getFirst().status = Status.PENDING;
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void so_does_one_whose_money_is_then_booked_for_another_debt() {
+        long first = failed();
+        var outside = provider.make(null, 2_950);
+        books.tell(provider.event(outside, DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.resolve(
+                first,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(first).suspects().getFirst().id()));
+        acceptTheCase();
+        long second = books.accept(2_950);
+        turn(second);
+
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(outside.id, null));
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void and_one_whose_other_money_grows() {
+        turn(books.accept(3_000));
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 100L);
+        acceptTheCase();
+
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_100L);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    private void acceptTheCase() {
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
         Standing standing = store.resolutions.standing(payment);
         store.decide(new Proposal(
@@ -70,10 +109,5 @@ class HiddenReturnsTest extends ReadablePayment {
                 new Proposal.Grounds("the ticket", "close enough"),
                 "ann"));
         assertThat(books.cases()).isEmpty();
-
-        provider.refunds.getFirst().status = Status.PENDING;
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 }
