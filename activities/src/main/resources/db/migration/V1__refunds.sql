@@ -89,8 +89,8 @@ CREATE TABLE refund_jobs (
 -- The sweep: refunds whose lease is over, and those that are overdue, however many others wait.
 CREATE INDEX ix_refund_jobs_sweep_lease ON refund_jobs (state, lease_until);
 CREATE INDEX ix_refund_jobs_overdue ON refund_jobs (provider, state, next_action, overdue_from, id);
--- A payment's refunds.
-CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id);
+-- A payment's refunds, and among them the unpaid ones.
+CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, ended_unpaid, refused);
 -- A caller's own lists.
 CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, id);
 CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, id);
@@ -241,8 +241,8 @@ CREATE TABLE outflows (
 CREATE INDEX ix_outflows_payment ON outflows (scope, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_due ON outflows (next_look_up_at);
--- What was reported before its payment was registered.
-CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id);
+-- What was reported before its payment was registered, and by amount what was reported without a payment.
+CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
 -- What a person must decide about a payment's outflows. Each recount of the payment keeps exactly the rows that hold.

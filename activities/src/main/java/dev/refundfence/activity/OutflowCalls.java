@@ -1,6 +1,6 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.store.inbox.OutflowLookUps.NO_WAY;
+import static dev.refundfence.refund.ProviderOutcome.Unknown.NO_WAY;
 
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.ProviderGateway;

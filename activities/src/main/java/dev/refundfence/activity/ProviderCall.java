@@ -153,7 +153,7 @@ public final class ProviderCall {
                 .lookup()
                 .way(order.providerRefundId() != null)
                 .map(way -> gateway.lookUp(order, way))
-                .orElseGet(() -> new ProviderResult(new Unknown("nothing_to_look_up_by"), null));
+                .orElseGet(() -> new ProviderResult(Unknown.NO_WAY, null));
     }
 
     private void store(CallOrder order, CallResult result, List<ProviderEvent> listed) {

@@ -64,24 +64,25 @@ public interface ProviderGateway {
      * @param providerRefundId untrusted text
      */
     default ProviderResult find(String providerRefundId) {
-        return new ProviderResult(new ProviderOutcome.Unknown("nothing_to_look_up_by"), null);
+        return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
     }
 
     /**
-     * Reads a payment. Called before each send if the contract {@code readsPayment}, and before a transfer or after a hint if it
-     * {@link ProviderContract#showsOutflows}. The default only lists the refunds, and doubts no registered amount.
+     * Reads a payment. Called before each send if the contract {@code readsPayment}. If it only {@link ProviderContract#showsOutflows},
+     * it is called after a hint, before a transfer, and before a send whose debt may have been paid by hand. The default only lists the refunds, and doubts no registered amount.
      *
      * @throws IllegalArgumentException for a malformed payment id
      */
     default PaymentResult readPayment(PaymentQuery query) {
         ProviderResult listed = Listing.upTo(this, query, null);
+        var any = new Money(Money.MAX_MINOR, query.amount().currency());
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
-                new PaymentRead.Shown(
-                        new Money(Money.MAX_MINOR, query.amount().currency()),
-                        null,
-                        false,
-                        PaymentRead.Refunds.EXPLAINED);
+                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.EXPLAINED);
+            // Asking again would not help, and operators can overrule this.
+            case ProviderOutcome.Unknown unknown
+            when unknown.equals(Listing.TOO_LONG) ->
+                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.UNEXPLAINED);
             case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
             default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
         };

@@ -122,7 +122,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_that_the_caller_has_reported_is_a_case_once_the_provider_reports_a_win() {
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
         report(Dispute.Status.WON, 0);
 
         books.aDayPasses();
@@ -159,12 +159,12 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_loss_that_the_caller_repeats_counts_again_after_a_dismissal_and_with_its_highest_amount() {
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L);
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
         assertThat(books.entries()).containsExactly("confirmed 1000");
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
 
         assertThat(books.entries()).containsExactly("reported 3000");
     }
@@ -172,5 +172,17 @@ class ChangingDisputesTest extends ReadablePayment {
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));
+    }
+
+    @Test
+    void a_repeat_of_an_old_loss_leaves_the_flag_of_a_newer_dispute() {
+        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+        assertThat(books.balance().disputed()).isFalse();
+        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
+
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
+
+        assertThat(books.balance().disputed()).isTrue();
     }
 }

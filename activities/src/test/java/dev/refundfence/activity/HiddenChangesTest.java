@@ -2,16 +2,17 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Standing;
-import dev.refundfence.store.review.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Changes that an equal total, an earlier report or an accepted case could hide. */
 @Tag("service")
@@ -60,7 +61,7 @@ class HiddenChangesTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 Details.ofOutflow(store.standing(job).suspects().getFirst().id()));
-        acceptTheCase();
+        acceptCases();
 
         provider.refunds.getFirst().status = Status.PENDING;
         books.lookUp();
@@ -78,7 +79,7 @@ class HiddenChangesTest extends ReadablePayment {
                 first,
                 Resolution.ALREADY_PAID,
                 Details.ofOutflow(store.standing(first).suspects().getFirst().id()));
-        acceptTheCase();
+        acceptCases();
         long second = books.accept(2_950);
         turn(second);
 
@@ -90,24 +91,37 @@ class HiddenChangesTest extends ReadablePayment {
     @Test
     void and_one_whose_other_money_grows() {
         turn(books.accept(3_000));
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 100L);
-        acceptTheCase();
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 100L, true);
+        acceptCases();
 
-        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_100L);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_100L, true);
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }
 
-    private void acceptTheCase() {
-        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        Standing standing = store.resolutions.standing(payment);
-        store.decide(new Proposal(
-                payment,
-                standing.version(),
-                Resolution.ACCEPT_DIFFERENCE,
-                Details.ofCase(standing.cases().getFirst().id()),
-                new Proposal.Grounds("the ticket", "close enough"),
-                "ann"));
-        assertThat(books.cases()).isEmpty();
+    @ParameterizedTest
+    @EnumSource(names = {"PENDING", "FAILED"})
+    void a_send_waits_for_the_look_up_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
+        turn(books.accept(3_000));
+        var first = provider.refunds.getFirst();
+        books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));
+        long second = books.accept(3_000);
+
+        assertThat(turn(second)).isEqualTo("ready");
+        first.status = reported;
+        books.lookUp();
+        assertThat(turn(second)).isEqualTo(reported == ReportedRefund.Status.PENDING ? "manual_review" : "succeeded");
+    }
+
+    @Test
+    void a_dismissed_transfer_that_is_confirmed_after_the_retry_was_paid_is_a_case() {
+        proposeTransfer(failed());
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.TRANSFER);
+        refusal = null;
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        confirm(Outflow.Kind.TRANSFER);
+
+        assertThat(books.cases()).contains("paid_twice");
     }
 }

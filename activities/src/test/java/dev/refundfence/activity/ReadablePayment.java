@@ -187,6 +187,21 @@ abstract class ReadablePayment {
                 new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann"));
     }
 
+    /** Two operators accept each open case as true. */
+    void acceptCases() {
+        var payment = new Subject.OfPayment(SHOP, provider.name);
+        for (var open : store.resolutions.standing(payment).cases()) {
+            store.decide(new Proposal(
+                    payment,
+                    store.resolutions.standing(payment).version(),
+                    Resolution.ACCEPT_DIFFERENCE,
+                    Details.ofCase(open.id()),
+                    new Proposal.Grounds("the ticket", "close enough"),
+                    "ann"));
+        }
+        assertThat(books.cases()).isEmpty();
+    }
+
     String turn(long job) {
         books.turn(job);
         return store.rows.job(job).getState();

@@ -99,10 +99,12 @@ class PaymentsController {
     PaymentAnswer dispute(HttpServletRequest request, @PathVariable String paymentId) {
         RequestReader.Request<DisputeBody> call = requests.read(request, DisputeBody.class);
         Scope scope = new Scope(call.scope());
-        // Before the flag is cleared, so that the lost amount is never refundable.
-        bookLoss(scope, named(paymentId), call.body());
-        StoredPayment stored = payments.dispute(
-                        scope, named(paymentId), call.body().disputed())
+        DisputeBody body = call.body();
+        bookLoss(scope, named(paymentId), body);
+        // A loss clears the flag in the transaction that books it, so that the lost amount is never refundable.
+        StoredPayment stored = (body.lostDisputeId() == null || body.disputed()
+                        ? payments.dispute(scope, named(paymentId), body.disputed())
+                        : payments.find(scope, named(paymentId)))
                 .orElseThrow(() -> notFound(paymentId));
         holds.recheck(scope, paymentId).forEach(waker::wake);
         return PaymentAnswer.of(stored);
@@ -118,7 +120,7 @@ class PaymentsController {
             if (!OperationKey.isValid(id)) {
                 throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
             }
-            payments.loseDispute(scope, paymentId, id, minor);
+            payments.loseDispute(scope, paymentId, id, minor, !body.disputed());
         }
     }
 

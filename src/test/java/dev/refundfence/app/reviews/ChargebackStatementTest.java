@@ -83,19 +83,22 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_that_two_operators_have_dismissed_is_not_open_and_no_later_file_revives_it() throws SQLException {
+    void chargeback_that_two_operators_have_dismissed_is_revived_only_by_a_further_chargeback() throws SQLException {
         register(false);
         long file = bring(chargeback(1));
 
         fixture.sql
                 .sql("UPDATE outflows SET state = 'reversed', overruled = TRUE, hint = NULL, hinted_at = NULL,"
-                        + " next_look_up_at = NULL WHERE reference = ?")
+                        + " next_look_up_at = NULL, reversed_at = UTC_TIMESTAMP(6) WHERE reference = ?")
                 .param("du_" + name)
                 .update();
         bring(chargeback(1) + "\n");
 
         assertThat(differences(file)).isEmpty();
         assertThat(outflow()).isEqualTo("reversed 4700");
+
+        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
     }
 
     @Test

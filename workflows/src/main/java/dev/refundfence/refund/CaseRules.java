@@ -6,6 +6,7 @@ import dev.refundfence.refund.PaymentBooks.Booking;
 import dev.refundfence.refund.PaymentBooks.Case;
 import dev.refundfence.refund.PaymentBooks.Refund;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,9 +21,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         for (Refund refund : refunds) {
             CaseReason reason = difference(refund);
             if (reason != null) {
-                List<String> paid =
-                        confirmedFor(refund).stream().map(this::facts).toList();
-                String facts = refund.state() + " " + refund.booking() + " " + paid;
+                String facts = refund.state() + " " + refund.booking() + " " + money(refund);
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
             }
         }
@@ -32,44 +31,81 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             if (proposed || outflow.status().isOverdue()) {
                 CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
-            } else if (excess <= 0 && outflow.isConfirmed() && outflow.pays() == null && !isOpenDispute(outflow)) {
+            } else if (excess <= 0 && outflow.isConfirmed() && !isOpenDispute(outflow)) {
                 overlap(outflow).ifPresent(cases::add);
             }
         }
         if (excess > 0) {
-            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, Long.toString(excess)));
+            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
         }
         return cases;
     }
 
-    /** What operators accept about an outflow when they accept a case. */
-    private String facts(Outflow outflow) {
-        return outflow.id() + " " + outflow.amount() + " " + isPendingAgain(outflow) + " " + debtsClosedBy(outflow);
+    /**
+     * What operators accept with a case: all the money that may have paid the refund's debt. They may have accepted it because other
+     * money stood in for the missing one, or because one of two payouts had not arrived.
+     */
+    private String money(@Nullable Refund refund) {
+        return Stream.concat(refund == null ? Stream.of() : confirmedFor(refund).stream(), books.irregular())
+                .filter(Outflow::isConfirmed)
+                .distinct()
+                .sorted(Comparator.comparingLong(Outflow::id))
+                .map(paid -> paid.id() + " " + paid.amount() + " " + isPending(paid) + " " + debtsClosedBy(paid))
+                .toList()
+                .toString();
     }
 
     private static boolean isOpenDispute(Outflow outflow) {
-        return outflow.kind() == Kind.DISPUTE && outflow.status().proven() == ReportedRefund.Status.PENDING;
+        return outflow.kind() == Kind.DISPUTE && isPending(outflow);
     }
 
     /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
     private Optional<Case> overlap(Outflow outflow) {
-        for (Refund refund : refunds.reversed()) {
+        for (Refund refund : mayShareADebtWith(outflow).reversed()) {
             boolean paid = refund.isToldPaid()
                     || (refund.state().isClosed() && !confirmedFor(refund).isEmpty());
             if (paid && !outflow.learntAt().isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
                 return Optional.of(new Case(
-                        CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), facts(outflow)));
+                        CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), money(refund)));
             }
         }
+        if (outflow.pays() != null) {
+            return Optional.empty();
+        }
         // Such a transfer names no debt, and may be recorded long after it was made.
-        List<Long> transfers = books.outflows().stream()
+        boolean hasTransfer = books.outflows().stream()
                 .filter(other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null)
-                .map(Outflow::id)
-                .toList();
-        return transfers.isEmpty() || outflow.kind() == Kind.TRANSFER
+                .anyMatch(other -> outflow.kind() != Kind.TRANSFER || other.id() < outflow.id());
+        return !hasTransfer
                 ? Optional.empty()
-                : Optional.of(new Case(
-                        CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), transfers + facts(outflow)));
+                : Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)));
+    }
+
+    /** The money of a refund that has ended unpaid can be confirmed late, when another request for its debt has been paid. */
+    private List<Refund> mayShareADebtWith(Outflow outflow) {
+        Long pays = outflow.pays();
+        if (pays == null) {
+            return refunds;
+        }
+        Refund own = books.refund(pays);
+        if (!own.endedUnpaid() && outflow.kind() != Kind.TRANSFER) {
+            return List.of();
+        }
+        return refunds.stream()
+                .filter(other -> other.id() != own.id() && !isAlsoOwed(own, other) && !isAlsoOwed(other, own))
+                .filter(other -> books.mayRepeat(own, other)
+                        || other.endedUnpaid()
+                        || (other.booking() != null
+                                && outflow.leftBefore(other.booking().at())))
+                .toList();
+    }
+
+    /** Whether two operators have said that the refund is owed beside the other one, or beside money that has paid that. */
+    private boolean isAlsoOwed(Refund refund, Refund other) {
+        return answers.stream()
+                .filter(answer -> !answer.paid() && answer.refundId() == refund.id())
+                .anyMatch(answer -> Objects.equals(answer.laterRefundId(), other.id())
+                        || confirmedFor(other).stream().anyMatch(answer::knew));
     }
 
     private boolean hasOvertaken(Outflow outflow, Refund refund) {
@@ -79,16 +115,19 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         boolean overlaps = outflow.kind() == Kind.DISPUTE
                 || outflow.kind() == Kind.TRANSFER
                 || booking == null
+                || outflow.pays() != null
                 || outflow.leftBefore(booking.at())
                 || books.paying(refund).stream()
                         .anyMatch(own -> own.isConfirmed()
-                                && (own.status().proven() == ReportedRefund.Status.PENDING
-                                        || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt()))));
+                                && (isPending(own) || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt()))));
         return overlaps
                 && answers.stream()
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
                         .filter(answer -> answer.paid() || answer.knew(outflow))
-                        .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && booking == null));
+                        .noneMatch(answer -> answer.refundId() == refund.id()
+                                || (answer.paid()
+                                        && booking == null
+                                        && books.paying(refund).isEmpty()));
     }
 
     @Nullable
@@ -108,19 +147,17 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             if (!asTold || mayBeMistyped(only)) {
                 return CaseReason.BOOKING_DIFFERS;
             }
-            return isPendingAgain(only) ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return isPending(only) ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         boolean own = Objects.equals(only.pays(), refund.id());
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || (covers(only) && !isPendingAgain(only)) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (covers(only) && !isPending(only)) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
-    /** Whether the provider shows it as pending, and no operators have relied on it in that state. */
-    private static boolean isPendingAgain(Outflow paid) {
-        return paid.status().proven() == ReportedRefund.Status.PENDING
-                && !paid.status().overruled();
+    private static boolean isPending(Outflow paid) {
+        return paid.status().proven() == ReportedRefund.Status.PENDING;
     }
 
     /** Whether only operators have named it, while the provider names another id for the same refund. */

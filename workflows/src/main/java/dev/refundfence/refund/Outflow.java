@@ -132,6 +132,12 @@ public record Outflow(
         return !counts() && status.overruled() && doubt != null && !doubt.refutable() && status.isInDoubt();
     }
 
+    /** Whether it is confirmed, and a hint that no look-up has answered says something else than "succeeded". */
+    boolean mayHaveComeBack() {
+        OutflowStatus.Doubt doubt = status.doubt();
+        return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
+    }
+
     /** Whether operators have dismissed this refund although the provider may still pay it. */
     boolean isDismissedButPending() {
         return kind == Kind.REFUND && !counts() && status.proven() == ReportedRefund.Status.PENDING;

@@ -89,7 +89,7 @@ public record OutflowStatus(
 
     /**
      * After a hint. It can make an outflow count, but never stop counting. The provider's own word counts even against operators who
-     * dismissed the outflow, if it says more than it had proven by then.
+     * dismissed the outflow, if it had proven nothing or reports a success: the money may have come back, and left again.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
@@ -102,7 +102,7 @@ public record OutflowStatus(
         if (agrees) {
             return this;
         }
-        boolean isNews = proven == null || (proven == Status.PENDING && says == Status.SUCCEEDED);
+        boolean isNews = proven == null || (proven != Status.FAILED && says == Status.SUCCEEDED);
         boolean revives = state == State.REVERSED
                 && says != Status.FAILED
                 && (!overruled || (isNews && !refutable))
@@ -193,7 +193,11 @@ public record OutflowStatus(
         if (doubt == null || doubt.overdue()) {
             return this;
         }
-        if (state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal()) {
+        // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
+        if ((state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal())
+                || (state == State.CONFIRMED
+                        && isPendingAgain()
+                        && contract.lookup().ways().isEmpty())) {
             return with(null);
         }
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
@@ -207,10 +211,9 @@ public record OutflowStatus(
                 && contract.lookup().findsAnyRefund()) {
             return this;
         }
-        // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
         boolean changesNoSum = state == State.CONFIRMED
                 && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)
-                && (!isPendingAgain() || contract.lookup().ways().isEmpty());
+                && !isPendingAgain();
         return with(changesNoSum ? null : doubt.forPeople());
     }
 

@@ -307,6 +307,12 @@ public final class PaymentBooks {
                 && !outflow.status().isInDoubt());
     }
 
+    /** Whether the provider may have made a refund that is not confirmed yet: one that was reported, or one that we have sent. */
+    public boolean expectsARefund() {
+        return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
+                || open().anyMatch(refund -> refund.sent() && paying(refund).isEmpty());
+    }
+
     /** The part of a provider's refunded total that no outflow and no open send explains. */
     public long unexplained(long totalMinor) {
         long sends = open().filter(Refund::sent)
@@ -326,11 +332,14 @@ public final class PaymentBooks {
 
     /**
      * The outflows that must be confirmed or refuted before more money leaves. That includes a total that counts as nothing,
-     * because the sends that seem to explain it may not have been carried out.
+     * because the sends that seem to explain it may not have been carried out. It also includes a succeeded refund that may
+     * have come back, because a new refund may be meant to replace it.
      */
     public List<Outflow> awaited() {
         return Stream.concat(
-                        outflows.stream().filter(Outflow::isDismissedButInDoubt),
+                        outflows.stream()
+                                .filter(outflow -> outflow.isDismissedButInDoubt()
+                                        || (isBooked(outflow) && outflow.mayHaveComeBack())),
                         irregular().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }

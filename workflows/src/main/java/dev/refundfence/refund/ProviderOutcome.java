@@ -101,5 +101,9 @@ public sealed interface ProviderOutcome {
     record Mismatch(String what) implements ProviderOutcome {}
 
     /** Anything else: a time-out, a lost connection, an unreadable body, an unknown status. The money may have moved. */
-    record Unknown(String why) implements ProviderOutcome {}
+    record Unknown(String why) implements ProviderOutcome {
+
+        /** The outcome of a look-up that the contract has no way to make. */
+        public static final Unknown NO_WAY = new Unknown("nothing_to_look_up_by");
+    }
 }

@@ -5,6 +5,7 @@ import dev.refundfence.refund.PaymentRead.NoAnswer;
 import dev.refundfence.refund.PaymentRead.Refunds;
 import dev.refundfence.refund.PaymentRead.Shown;
 import dev.refundfence.refund.ProviderOutcome.NotSent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * database time.
  */
 public final class SendRules {
+
+    /** After this wait for its refund, a customer may have been paid by hand. */
+    public static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
     private SendRules() {}
 
@@ -35,13 +39,17 @@ public final class SendRules {
      * Its payment.
      *
      * @param exceeded whether its open refunds and its outflows add up to more than was captured
+     * @param unplaced whether a refund that may have paid its debt was reported without a payment, and only its look-up can name that
      * @param books null if all its outflows are plain, because no rule reads those
      */
     public record Payment(
-            boolean disputed, boolean exceeded, @Nullable PaymentBooks books) {}
+            boolean disputed,
+            boolean exceeded,
+            boolean unplaced,
+            @Nullable PaymentBooks books) {}
 
     /**
-     * The provider's word on the payment, where the contract asks for it.
+     * The provider's word on the payment, where the send {@linkplain #needsRead needs it}.
      *
      * @param registered what the caller says was captured
      * @param overruled the reasons of this refund's reviews that operators answered with a send
@@ -52,6 +60,15 @@ public final class SendRules {
         public Read {
             overruled = Set.copyOf(overruled);
         }
+    }
+
+    /**
+     * Whether the payment must be read before the send. Where the contract does not ask for that, the usual refund is spared the cost.
+     *
+     * @param mayBePaidUnseen whether there is a reason to think that somebody has refunded the same debt at the provider
+     */
+    public static boolean needsRead(ProviderContract contract, boolean mayBePaidUnseen) {
+        return contract.terms().readsPayment() || (mayBePaidUnseen && contract.showsOutflows());
     }
 
     /** Why a send that needs a read of its payment may not begin; null if it may. */
@@ -147,6 +164,9 @@ public final class SendRules {
             return new Refused(
                     StopReason.OUTSIDE_REPORTED,
                     awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet");
+        }
+        if (payment.unplaced()) {
+            return new Refused(StopReason.OUTSIDE_REPORTED, "a refund was reported whose payment is not known yet");
         }
         // Which of the payment's refunds is the one that was already given back is for a person to say.
         if (payment.exceeded()) {

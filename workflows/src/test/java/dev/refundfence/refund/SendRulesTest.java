@@ -54,7 +54,8 @@ class SendRulesTest {
                 facts.contains("new server"),
                 facts.contains("old key"));
         var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
-        var payment = new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), books(facts));
+        var payment =
+                new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), false, books(facts));
 
         Refused refusal = SendRules.refusal(route, refund, payment);
 
@@ -102,7 +103,7 @@ class SendRulesTest {
         Refused refusal = SendRules.refusal(
                 new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
                 new SendRules.Refund(REFUND, 30, false),
-                new SendRules.Payment(facts.contains("disputed"), false, null),
+                new SendRules.Payment(facts.contains("disputed"), false, false, null),
                 new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);

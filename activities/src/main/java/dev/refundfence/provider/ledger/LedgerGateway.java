@@ -150,7 +150,7 @@ public final class LedgerGateway implements ProviderGateway {
                     new PaymentRead.Shown(new Money(0, query.amount().currency()), null, false, Refunds.EXPLAINED));
         }
         PaymentResult listed = ProviderGateway.super.readPayment(query);
-        if (listed.read() instanceof PaymentRead.NoAnswer) {
+        if (!(listed.read() instanceof PaymentRead.Shown list)) {
             return listed;
         }
         long shown = listed.refunds().stream()
@@ -159,7 +159,7 @@ public final class LedgerGateway implements ProviderGateway {
                 .flatMap(refund -> Stream.ofNullable(refund.amount()))
                 .mapToLong(Money::minor)
                 .sum();
-        Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : list.refunds();
         return new PaymentResult(
                 new PaymentRead.Shown(debit.amount(), null, false, refunds), listed.refunds(), List.of());
     }

@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.OutflowStatus;
 import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
@@ -244,6 +245,12 @@ public final class EvidenceInbox {
         transactions.write(sql -> {
             LockedOutflow outflow =
                     LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+            // The comparison hands over no line that the dismissal has answered, so this is a further chargeback.
+            if (outflow.row().getOverruled()
+                    && !outflow.outflow().counts()
+                    && chargeback.status() != ReportedRefund.Status.FAILED) {
+                outflow.set(OutflowStatus.NONE);
+            }
             outflow.learn(chargeback, origin, null);
             return EvidenceRule.save(sql, null, outflow, "failed");
         });

@@ -40,14 +40,17 @@ final class ListedRefunds {
                         .toList()))
                 .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
         return listed.stream()
-                .filter(event -> event.reply().amount() == null
-                        || !event.reply()
-                                .amount()
-                                .equals(reserved.get(event.about().providerKey())))
-                // Some providers list the requests that they refused.
-                .filter(event -> event.refund() == null
-                        || event.refund().status() != ReportedRefund.Status.FAILED
-                        || proven.containsKey(event.refund().providerRefundId()))
+                .filter(event -> {
+                    Money reservation = reserved.get(event.about().providerKey());
+                    ReportedRefund told = event.refund();
+                    // Some providers list the requests that they refused. One of ours may fail before its success
+                    // arrives.
+                    if (told != null && told.status() == ReportedRefund.Status.FAILED) {
+                        return reservation != null || proven.containsKey(told.providerRefundId());
+                    }
+                    return reservation == null
+                            || !reservation.equals(event.reply().amount());
+                })
                 .filter(event -> event.refund() == null
                         || !event.refund()
                                 .status()

@@ -56,9 +56,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class OutflowLookUps {
 
-    /** The outcome of a look-up that the contract has no way to make. */
-    public static final ProviderOutcome NO_WAY = new ProviderOutcome.Unknown("nothing_to_look_up_by");
-
     private static final Logger LOG = LoggerFactory.getLogger(OutflowLookUps.class);
 
     private final Transactions transactions;
@@ -234,10 +231,14 @@ public final class OutflowLookUps {
         });
     }
 
-    /** A refund made outside may replace one of ours that has come back unreported, which the provider's total hides. */
+    /** A refund made outside may replace another that has come back unreported, which the provider's total hides. */
     private static void lookForHiddenReturn(DSLContext sql, OutflowsRecord outside, ProviderContract contract) {
         PaymentsRecord payment = Balances.lock(sql, outside.getScope(), outside.getPaymentId());
-        if (contract.terms().readsPayment() && payment.getRefundedMinor() > 0) {
+        if (contract.terms().readsPayment()
+                && Balances.books(sql, payment).outflows().stream()
+                        .anyMatch(other -> other.kind() == Outflow.Kind.REFUND
+                                && other.isConfirmed()
+                                && other.id() != outside.getId())) {
             Outflows.readAgain(sql, payment);
         }
     }
@@ -309,7 +310,7 @@ public final class OutflowLookUps {
             LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome unshown, ProviderContract contract) {
         Duration retryAfter = unshown instanceof ProviderOutcome.NotSent notSent ? notSent.retryAfter() : null;
         boolean unanswered = unshown instanceof ProviderOutcome.NotSent
-                || (unshown instanceof ProviderOutcome.Unknown && !unshown.equals(NO_WAY));
+                || (unshown instanceof ProviderOutcome.Unknown && !unshown.equals(ProviderOutcome.Unknown.NO_WAY));
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());

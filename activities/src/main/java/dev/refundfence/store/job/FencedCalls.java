@@ -10,6 +10,7 @@ import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
@@ -177,12 +178,13 @@ public final class FencedCalls {
         // was decided.
         var route = new SendRules.Route(
                 history.pause(), history.serverChanged(), facts.isKeyTooOld(contract, refund.now()));
-        SendRules.Payment payment = SendFacts.payment(refund);
-        Refused refusal = contract.terms().readsPayment()
+        SendRules.Payment payment = SendFacts.payment(refund, contract);
+        Refused refusal = SendRules.needsRead(contract, SendFacts.mayBePaidUnseen(refund))
                 ? SendRules.refusal(route, SendFacts.refund(refund), payment, SendFacts.read(refund, read))
                 : SendRules.refusal(route, SendFacts.refund(refund), payment);
-        if (refusal != null && refusal.reason() == StopReason.OUTSIDE_REPORTED) {
-            Outflows.hurry(refund.sql, Objects.requireNonNull(payment.books()).awaited());
+        PaymentBooks books = payment.books();
+        if (refusal != null && refusal.reason() == StopReason.OUTSIDE_REPORTED && books != null) {
+            Outflows.hurry(refund.sql, books.awaited());
         }
         return refusal;
     }

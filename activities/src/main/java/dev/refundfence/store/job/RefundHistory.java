@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
  * @param irregular whether the payment has outflows that are not plain
  * @param hasOutflows whether any outflow pays this refund
+ * @param mayBeSettled whether somebody had a reason to pay this debt by hand: a request for the payment is unpaid, or this refund
+ *     has been in review
+ * @param unplaced whether a refund of this amount was reported without its payment, and is still being looked up
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
  * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
@@ -45,6 +48,8 @@ public record RefundHistory(
         boolean exceeded,
         boolean irregular,
         boolean hasOutflows,
+        boolean mayBeSettled,
+        boolean unplaced,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
         boolean serverChanged,
@@ -58,6 +63,17 @@ public record RefundHistory(
             SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
                     AS has_outflows, s.changed_at,
+                (p.deferred_at IS NOT NULL
+                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
+                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
+                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
+                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 0 AND j.refused = 1)
+                    OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
+                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
+                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND f.amount_minor = ? AND f.state = 'reported'
+                    AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL
+                    AND NOT f.overdue)
+                    AS unplaced,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
@@ -85,8 +101,18 @@ public record RefundHistory(
     /** Without a lock, it is for display only. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
-        RefundHistory history =
-                PlainSql.query(sql, QUERY, RefundHistory::of, id, id, id, id, job.getScope(), job.getPaymentId());
+        RefundHistory history = PlainSql.query(
+                sql,
+                QUERY,
+                RefundHistory::of,
+                id,
+                id,
+                job.getAmountMinor(),
+                id,
+                id,
+                id,
+                job.getScope(),
+                job.getPaymentId());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -102,6 +128,8 @@ public record RefundHistory(
                 rows.getLong("excess_minor") > 0,
                 rows.getInt("irregular_outflows") > 0,
                 rows.getBoolean("has_outflows"),
+                rows.getBoolean("may_be_settled"),
+                rows.getBoolean("unplaced"),
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
                 rows.getBoolean("server_changed"),

@@ -1,16 +1,20 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.SendRules;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Outflows;
 import java.util.Set;
 
 /** Reads what {@link SendRules} decides on. For the usual refund that takes no statement besides those of its lock. */
@@ -23,10 +27,42 @@ final class SendFacts {
     }
 
     static SendRules.Payment payment(LockedRefund refund) {
+        return payment(refund, false);
+    }
+
+    /** Whether there is a reason to think that somebody has refunded the same debt at the provider. */
+    static boolean mayBePaidUnseen(LockedRefund refund) {
+        RefundHistory history = refund.history();
+        return history.mayBeSettled()
+                || history.unplaced()
+                || history.irregular()
+                || refund.row.getApprovalRequired()
+                || refund.now().isAfter(refund.row.getCreatedAt().plus(SendRules.LONG_WAIT));
+    }
+
+    /** A list shows whether an unplaced refund is of this payment. Without one the send waits, if the refund can be found by its id. */
+    static SendRules.Payment payment(LockedRefund refund, ProviderContract contract) {
+        RefundHistory history = refund.history();
+        boolean waits = !contract.showsOutflows() && contract.lookup().findsAnyRefund();
+        return payment(
+                refund, waits && (history.unplaced() || (history.mayBeSettled() && hasUnplacedOfAnyAmount(refund))));
+    }
+
+    private static boolean hasUnplacedOfAnyAmount(LockedRefund refund) {
+        return refund.sql.fetchExists(
+                OUTFLOWS,
+                Outflows.ofAccount(refund.row.getProvider(), refund.row.getProviderAccount(), Outflow.Kind.REFUND),
+                OUTFLOWS.PROVIDER_PAYMENT_ID.isNull().and(OUTFLOWS.SCOPE.isNull()),
+                OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()),
+                OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse()));
+    }
+
+    private static SendRules.Payment payment(LockedRefund refund, boolean unplaced) {
         RefundHistory history = refund.history();
         return new SendRules.Payment(
                 history.disputed(),
                 history.exceeded(),
+                unplaced,
                 history.irregular() ? Balances.books(refund.sql, refund.payment()) : null);
     }
 

@@ -49,13 +49,36 @@ public final class Disputes {
         }
     }
 
-    /** Stores a loss that the payment's caller reports. A repeat may be a second loss of the same dispute, so it is a hint. */
-    static void storeCallersLoss(Transactions transactions, Payment payment, String disputeId, Money lost) {
+    /**
+     * Stores a loss that the payment's caller reports. A repeat may be a second loss of the same dispute, so it is a hint. It may also
+     * be late and find the flag of a newer dispute, so only the first report, or one of a higher amount, clears that.
+     */
+    static void storeCallersLoss(
+            Transactions transactions, Payment payment, String disputeId, Money lost, boolean clearsFlag) {
         Payment.At at = payment.at();
         String id = OF_CALLER + disputeId;
-        if (store(transactions, at, new Dispute(id, List.of(at.providerPaymentId()), Status.LOST, lost, null))) {
-            return;
+        var loss = new Dispute(id, List.of(at.providerPaymentId()), Status.LOST, lost, null);
+        try {
+            transactions.write(sql -> {
+                insert(sql, at, loss, false);
+                return clearsFlag && clearFlag(sql, at);
+            });
+        } catch (DuplicateKeyException repeated) {
+            repeatCallersLoss(transactions, payment, id, lost, clearsFlag);
         }
+    }
+
+    private static boolean clearFlag(DSLContext sql, Payment.At at) {
+        return sql.update(PAYMENTS)
+                        .set(PAYMENTS.DISPUTED, false)
+                        .where(Balances.is(at))
+                        .execute()
+                == 1;
+    }
+
+    private static void repeatCallersLoss(
+            Transactions transactions, Payment payment, String id, Money lost, boolean clearsFlag) {
+        Payment.At at = payment.at();
         var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lockOrAdd(
@@ -66,6 +89,9 @@ public final class Disputes {
             Money booked = outflow.outflow().amount();
             if (booked != null && booked.minor() < lost.minor()) {
                 outflow.setAmount(lost);
+                if (clearsFlag) {
+                    clearFlag(sql, at);
+                }
             }
             if (!outflow.outflow().counts()) {
                 outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
@@ -153,7 +179,7 @@ public final class Disputes {
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
         if (is(deciding(reports), dispute.status())) {
-            book(sql, payment, reports);
+            book(sql, payment, reports, isResult && !shown);
         }
         if (changed && status == Status.WON) {
             doubtCallersLosses(sql, payment);
@@ -184,7 +210,7 @@ public final class Disputes {
         if (!disputes.isEmpty()) {
             PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
             flag(sql, payment, disputes, false);
-            disputes.forEach(reports -> book(sql, payment, reports));
+            disputes.forEach(reports -> book(sql, payment, reports, false));
         }
         return !disputes.isEmpty();
     }
@@ -202,8 +228,9 @@ public final class Disputes {
                 .execute();
     }
 
-    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. */
-    private static void book(DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports) {
+    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. A new event of a loss also counts against operators who dismissed an earlier one. */
+    private static void book(
+            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNewEvent) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
@@ -221,6 +248,14 @@ public final class Disputes {
         Money amount =
                 deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
+        Instant dismissedAt = outflow.row().getOverruled() ? outflow.row().getReversedAt() : null;
+        if (isNewEvent
+                && is(deciding, Status.LOST)
+                && dismissedAt != null
+                && latestTime(deciding).isAfter(dismissedAt)) {
+            outflow.set(
+                    outflow.outflow().status().hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+        }
         outflow.learn(
                 new ReportedRefund(
                         reference,

@@ -107,6 +107,14 @@ public final class LockedOutflow {
         if (told.amount() != null) {
             setAmount(told.amount());
         }
+        // A webhook that is taken as proof counts against a dismissal at least as much as one that is not.
+        if (origin.source() == Outflow.Source.EVENT
+                && outflow().kind() == Outflow.Kind.REFUND
+                && status.overruled()
+                && status.proven() == Status.SUCCEEDED
+                && told.status() == Status.SUCCEEDED) {
+            status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
+        }
         set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
         // A slow reply may be older than the look-up that showed the refund as pending again.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
@@ -259,6 +267,8 @@ public final class LockedOutflow {
         if (was.kind() == Outflow.Kind.REFUND) {
             wasMadeBy(before.getHintedAt());
             wasMadeBy(was.countedAt() == null ? unexplainedSince() : was.countedAt());
+        } else if (was.kind() == Outflow.Kind.TRANSFER) {
+            wasMadeBy(was.countedAt());
         }
         Outflow is = outflow();
         boolean moved = !paymentOf(before).equals(paymentOf(row));
@@ -266,7 +276,7 @@ public final class LockedOutflow {
                 || !was.facts().equals(is.facts())
                 || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (is.pays() == null && isEarlier(was, is))
+                || (row.getBookedAt() == null && isEarlier(was, is))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved

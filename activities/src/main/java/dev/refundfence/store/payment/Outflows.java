@@ -188,8 +188,9 @@ public final class Outflows {
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
             PaymentBooks books = Balances.books(sql, payment);
-            // A lower total may hide a return, and zero may be a refund that was taken for a released rest.
-            if (total.minor() > 0 && total.minor() == books.refundedAtProvider()) {
+            // A lower total may hide a return, and so may an equal one beside a new refund, and zero may be a refund
+            // that was taken for a released rest.
+            if (total.minor() > 0 && total.minor() == books.refundedAtProvider() && !books.expectsARefund()) {
                 return;
             }
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());
@@ -254,7 +255,8 @@ public final class Outflows {
                 .collect(Collectors.toSet());
         Set<String> known = sql.select(OUTFLOWS.REFERENCE)
                 .from(OUTFLOWS.forceIndex("uk_outflows_once"))
-                .where(ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND), OUTFLOWS.SCOPE.isNotNull())
+                .where(ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
+                .and(OUTFLOWS.SCOPE.isNotNull().or(OUTFLOWS.PROVEN.isNotNull()))
                 .and(OUTFLOWS.REFERENCE.in(
                         lines.stream().map(ReportedRefund::providerRefundId).toList()))
                 .fetchSet(OUTFLOWS.REFERENCE);

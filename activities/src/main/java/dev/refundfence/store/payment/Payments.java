@@ -168,13 +168,15 @@ public final class Payments {
      *
      * @param disputeId of the same form as an operation key
      * @param lostMinor above zero, in the payment's currency; null for the whole payment
+     * @param clearsFlag whether no other dispute is open; ignored if this id was reported before, with at least this amount
      */
-    public void loseDispute(Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor) {
+    public void loseDispute(
+            Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor, boolean clearsFlag) {
         find(scope, paymentId).map(StoredPayment::payment).ifPresent(payment -> {
             Money lost = lostMinor == null
                     ? payment.captured()
                     : new Money(lostMinor, payment.captured().currency());
-            Disputes.storeCallersLoss(transactions, payment, disputeId, lost);
+            Disputes.storeCallersLoss(transactions, payment, disputeId, lost, clearsFlag);
         });
     }
 

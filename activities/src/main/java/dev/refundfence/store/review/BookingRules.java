@@ -25,6 +25,8 @@ record BookingRules(Situation situation) {
                 || !Outflows.of(row).isConfirmed()
                 // Without a proof, only a file may have said which refund it pays.
                 || (row.getProven() == null && Outflows.of(row).source().isRefutable())
+                // Two operators have decided about it, and the provider has overturned that.
+                || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()

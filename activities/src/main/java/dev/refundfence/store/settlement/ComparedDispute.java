@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param everywhere its lines in all files of the account, this one included
  * @param outflow null if the books have never heard of it
  * @param inBooks null unless that outflow is of a registered payment
+ * @param isTakenAgain whether a further chargeback was first brought after operators dismissed that outflow
  */
 record ComparedDispute(
         List<SettlementLine> here,
         List<SettlementLine> everywhere,
         @Nullable Outflow outflow,
-        @Nullable InBooks inBooks) {
+        @Nullable InBooks inBooks,
+        boolean isTakenAgain) {
 
     /** Null if file and books agree, or the payment is not ours. Each difference is open. */
     @Nullable
@@ -75,6 +77,7 @@ record ComparedDispute(
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()
+                && !(isTakenAgain && isTaken())
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }

@@ -156,7 +156,7 @@ class ApprovalsTest {
 
     @Test
     void approver_sees_what_has_left_the_payment_elsewhere() {
-        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L);
+        store.payments.loseDispute(StoreFixture.SHOP, store.rows.job(job).getPaymentId(), "cb-1", 700L, true);
 
         assertThat(approvals.waiting(key).outsideMinor()).isEqualTo(700);
     }

@@ -1,0 +1,228 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.Dispute;
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Subject;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Money that arrives or comes back after a decision or a proof. */
+@Tag("service")
+class LateMoneyTest extends ReadablePayment {
+
+    @Test
+    void an_accepted_overlap_opens_again_when_the_refund_that_had_bounced_arrives() {
+        turn(books.accept(3_000));
+        change(0, Status.PENDING);
+        refundInDashboard();
+        acceptAll();
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void closing_a_retry_with_a_pending_refund_leaves_a_case_until_it_arrives() {
+        turn(books.accept(3_000));
+        change(0, Status.PENDING);
+        closeAsAlreadyPaid(books.accept(3_000));
+        assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).doesNotContain("paid_twice");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
+        refundInDashboard();
+        closeAsAlreadyPaid(books.accept(3_000));
+        change(0, Status.FAILED);
+        refundInDashboard();
+        acceptAll();
+
+        change(1, Status.FAILED);
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void closing_a_retry_leaves_the_case_of_the_refund_that_was_paid_by_a_transfer() {
+        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+        refundInDashboard();
+
+        closeAsAlreadyPaid(books.accept(3_000));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_failed_refund_that_is_paid_after_its_retry_is_paid_twice() {
+        long first = failed();
+        refusal = null;
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        provider.make(store.rows.job(first).getProviderKey(), 3_000);
+        change(1, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactlyInAnyOrder("succeeded_after_failed", "paid_twice");
+    }
+
+    @Test
+    void a_dismissed_refund_counts_again_when_the_provider_reports_its_success_again() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_dismissed_dispute_counts_again_when_a_newer_event_reports_its_loss() {
+        var at = new Payment.At(StoreFixture.LEDGER, provider.name, provider.name);
+        Instant now = Instant.now();
+        Disputes.store(
+                books.transactions, at, new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        Disputes.store(
+                books.transactions,
+                at,
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now.plusSeconds(60)));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_second_refund_in_the_dashboard_causes_the_read_that_shows_the_return_of_the_first() {
+        refundInDashboard();
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        refundInDashboard();
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000", "reversed 0");
+    }
+
+    @Test
+    void a_total_that_equals_the_books_during_a_send_causes_a_read() {
+        long first = books.accept(3_000);
+        turn(first);
+        duringSend = () -> {
+            provider.refunds.getFirst().status = Status.FAILED;
+            hint(3_000);
+        };
+
+        turn(books.accept(3_000));
+        books.lookUp();
+        books.lookUp();
+
+        assertThat(store.rows.job(first).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_failure_that_a_list_shows_before_the_slow_success_arrives_is_followed_up() {
+        duringSend = () -> {
+            provider.refunds.getFirst().status = Status.FAILED;
+            hint(3_000);
+            books.lookUp();
+        };
+        long job = books.accept(3_000);
+
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isIn("returned", "failed");
+    }
+
+    @Test
+    void an_accepted_excess_opens_again_when_the_refund_that_had_bounced_arrives() {
+        turn(books.accept(10_000));
+        change(0, Status.PENDING);
+        provider.make(null, 10_000);
+        change(1, Status.SUCCEEDED);
+        acceptCases();
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("exceeds_captured");
+    }
+
+    @Test
+    void a_second_recorded_transfer_is_a_case() {
+        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
+        for (String receipt : List.of("receipt 1", "receipt 2")) {
+            assertThat(books.cases()).isEmpty();
+            store.decide(new Proposal(
+                    payment,
+                    store.resolutions.standing(payment).version(),
+                    Resolution.RECORD_TRANSFER,
+                    new Details(null, 3_000L, null, null, null),
+                    new Proposal.Grounds(receipt, "paid by bank"),
+                    "ann"));
+        }
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void one_operator_cannot_book_a_refund_that_two_have_dismissed_and_a_late_webhook_has_revived() {
+        long job = books.accept(3_000);
+        turn(job);
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        change(0, Status.SUCCEEDED);
+
+        var booking = Details.booking(provider.refunds.getFirst().id, null);
+        books.resolutions.propose(
+                store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.Manner.SINGLY);
+
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+    }
+
+    @Test
+    void a_webhook_that_is_a_proof_also_revives_a_dismissed_refund() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        books.inbox.store(
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, true),
+                provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    private void change(int refund, Status status) {
+        provider.refunds.get(refund).status = status;
+        books.tell(provider.event(provider.refunds.get(refund), DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.lookUp();
+    }
+
+    private void closeAsAlreadyPaid(long job) {
+        assertThat(turn(job)).isEqualTo("manual_review");
+        long suspect = store.standing(job).suspects().getLast().id();
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(suspect)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    private void acceptAll() {
+        assertThat(books.cases()).containsExactlyInAnyOrder("not_paid_after_all", "paid_twice");
+        acceptCases();
+    }
+}
