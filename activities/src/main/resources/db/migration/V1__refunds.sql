@@ -165,7 +165,7 @@ CREATE TABLE payments (
     -- The flag that stops refunds, which the caller can set and clear, and the provider's word that a dispute is open.
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- When a request of the caller was first refused without being stored, so that the caller may still repeat it.
+    -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
     deferred_at         DATETIME(6)  NULL,
     -- The part of outside_minor that nobody has confirmed yet.
     reported_minor      BIGINT       NOT NULL DEFAULT 0,

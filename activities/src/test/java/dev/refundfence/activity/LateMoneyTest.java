@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -19,6 +21,9 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that arrives or comes back after a decision or a proof. */
 @Tag("service")
@@ -50,9 +55,7 @@ class LateMoneyTest extends ReadablePayment {
 
     @Test
     void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
-        refundInDashboard();
-        closeAsAlreadyPaid(books.accept(3_000));
-        change(0, Status.FAILED);
+        shortfall();
         refundInDashboard();
         acceptAll();
 
@@ -205,6 +208,116 @@ class LateMoneyTest extends ReadablePayment {
                 provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_refund_that_is_dismissed_against_its_proof_stays_a_suspect() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_dismissed_dispute_is_polled_so_that_its_next_loss_is_news() {
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        hint(0);
+        books.lookUp();
+        disputes = List.of(dispute(Dispute.Status.WON));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        books.lookUp();
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed");
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
+        store.payments.dispute(StoreFixture.SHOP, provider.name, true);
+        RefundRequest shared = StoreFixture.request(provider.name, 2_500);
+        store.acceptances.accept(shared, "ann");
+        store.payments.dispute(StoreFixture.SHOP, provider.name, false);
+        if (callerAsksToo) {
+            store.acceptances.accept(shared);
+            turn(books.askAsOperator(3_000));
+        } else {
+            refundInDashboard();
+        }
+
+        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"event, true", "file, true", "file, false"})
+    void the_callers_loss_is_in_doubt_whether_the_win_comes_before_or_after_it(String source, boolean winFirst) {
+        Runnable win = source.equals("event")
+                ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
+                : () -> books.inbox.storeChargeback(
+                        books.source(), new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
+        Runnable loss = () -> store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        (winFirst ? List.of(win, loss) : List.of(loss, win)).forEach(Runnable::run);
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_money_fails_that_only_the_operators_had_seen() {
+        shortfall();
+        provider.make(null, 3_000);
+        acceptCases();
+
+        change(1, Status.FAILED);
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_shortfall_cannot_be_accepted_during_a_dispute() {
+        shortfall();
+        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_dismissed_dispute_that_was_open_again_counts_when_a_read_shows_its_second_loss() {
+        for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
+            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(status));
+        }
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_a_dispute_is_won_whose_opening_was_not_reported() {
+        shortfall();
+        acceptCases();
+
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    /** A refund is closed with one made in the dashboard, which then comes back. */
+    private void shortfall() {
+        refundInDashboard();
+        closeAsAlreadyPaid(books.accept(3_000));
+        change(0, Status.FAILED);
     }
 
     private void change(int refund, Status status) {

@@ -189,6 +189,11 @@ abstract class ReadablePayment {
 
     /** Two operators accept each open case as true. */
     void acceptCases() {
+        proposeToAcceptCases();
+        assertThat(books.cases()).isEmpty();
+    }
+
+    void proposeToAcceptCases() {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         for (var open : store.resolutions.standing(payment).cases()) {
             store.decide(new Proposal(
@@ -199,7 +204,6 @@ abstract class ReadablePayment {
                     new Proposal.Grounds("the ticket", "close enough"),
                     "ann"));
         }
-        assertThat(books.cases()).isEmpty();
     }
 
     String turn(long job) {

@@ -307,8 +307,11 @@ class SameDebtTest extends ReadablePayment {
     void a_send_waits_if_its_read_says_something_new_about_a_dismissed_refund() {
         refundInDashboard();
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        long job = books.accept(3_000);
+        turn(job);
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
         provider.refunds.getFirst().status = Status.PENDING;
 
-        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
+        assertThat(turn(job)).isEqualTo("ready");
     }
 }

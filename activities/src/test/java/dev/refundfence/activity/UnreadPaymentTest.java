@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Money;
@@ -13,6 +14,7 @@ import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -129,6 +131,24 @@ class UnreadPaymentTest {
                 provider.make(null, 2_500).id, List.of(), new Money(2_500, "EUR"), Status.SUCCEEDED));
 
         assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refund_made_by_hand_under_the_key_of_an_unsent_refund_stops_a_send(boolean ofThisPayment) {
+        String payment = ofThisPayment ? provider.name : "other-" + provider.name;
+        store.payments.register(new Payment(
+                StoreFixture.SHOP,
+                payment,
+                new Payment.At(StoreFixture.LEDGER, provider.name, payment),
+                new Money(OnePayment.CAPTURED, "EUR")));
+        books.accept(10_001);
+        var unsent = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 3_000));
+        provider.make(unsent.providerKey(), 3_000);
+
+        turn(books.accept(3_000));
+
+        assertThat(provider.refunds).hasSize(1);
     }
 
     private String stateAfterLookUps(long job) {

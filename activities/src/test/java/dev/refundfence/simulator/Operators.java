@@ -1,6 +1,5 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.simulator.Desk.Answer;
@@ -207,33 +206,7 @@ final class Operators {
         return truth.fault("An operator has paid the debt of " + request.key + " by a transfer, and records that.");
     }
 
-    /** Two operators who know the whole truth take one step on each case. Returns whether they changed anything. */
-    boolean closeCases(List<Desk.Case> cases) {
-        boolean any = false;
-        for (Desk.Case open : cases) {
-            if (open.proposal() != null) {
-                desk.reject(open.proposal());
-                any = true;
-            }
-        }
-        for (Command correction : corrections(desk.open(null))) {
-            any |= isTaken(submit(desk.open(null), correction, true));
-        }
-        if (!any) {
-            for (Desk.Case open : cases) {
-                any |= open.key() != null && close(truth.request(open.key()));
-            }
-        }
-        Page page = desk.open(null);
-        // They accept only what no decision can put right: money that has really left twice.
-        return any
-                || page.standing().cases().stream()
-                        .filter(open ->
-                                open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED)
-                        .anyMatch(open -> isTaken(submit(page, new Command(Verb.ACCEPT, null, open.id()), true)));
-    }
-
-    private List<Command> corrections(Page page) {
+    List<Command> corrections(Page page) {
         List<Command> commands = new ArrayList<>();
         for (PaymentBooks.Entry outflow : page.standing().outflows()) {
             boolean real = outflow.kind() == Outflow.Kind.TRANSFER
@@ -245,11 +218,11 @@ final class Operators {
         return commands;
     }
 
-    private List<Payout> payoutsOf(PaymentBooks.Entry outflow) {
+    List<Payout> payoutsOf(PaymentBooks.Entry outflow) {
         return truth.live(payout -> payout.id.equals(outflow.reference()));
     }
 
-    private boolean close(Request request) {
+    boolean close(Request request) {
         List<Payout> own = truth.live(payout -> payout.isRefund() && payout.request == request);
         Page page = desk.open(request);
         Command command = !own.isEmpty()
@@ -307,7 +280,7 @@ final class Operators {
                         .isEmpty();
     }
 
-    private Answer submit(Page page, Command command, boolean atOnce) {
+    Answer submit(Page page, Command command, boolean atOnce) {
         Request request = page.request();
         Answer answer = desk.decide(page, command);
         if (!isTaken(answer)) {
@@ -331,7 +304,7 @@ final class Operators {
         return answer;
     }
 
-    private static boolean isTaken(Answer answer) {
+    static boolean isTaken(Answer answer) {
         return answer instanceof Answer.Applied || answer instanceof Answer.Waits;
     }
 

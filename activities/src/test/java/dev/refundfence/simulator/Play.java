@@ -307,9 +307,11 @@ final class Play {
             return;
         }
         truth.say("Two operators who know the truth take the cases: " + cases + ".");
+        var closers = new CaseClosers(
+                truth, desk, operators, story.contract().lookup().findsAnyRefund());
         boolean changed = true;
         for (int round = 0; round < 12 && changed && !cases.isEmpty(); round++) {
-            changed = operators.closeCases(cases);
+            changed = closers.closeCases(cases);
             rest();
             cases = casesAtRest();
         }

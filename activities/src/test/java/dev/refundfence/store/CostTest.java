@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
-    private static final String HISTORY = "outflows, payments, provider_controls, database_identity, refund_attempts,"
-            + " provider_observations, observation_matches, unread_evidence";
+    private static final String HISTORY =
+            "outflows, refund_jobs, review_resolutions, payments, provider_controls, database_identity, refund_attempts,"
+                    + " provider_observations, observation_matches, unread_evidence";
 
     private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");

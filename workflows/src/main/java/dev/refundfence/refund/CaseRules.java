@@ -21,7 +21,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         for (Refund refund : refunds) {
             CaseReason reason = difference(refund);
             if (reason != null) {
-                String facts = refund.state() + " " + refund.booking() + " " + money(refund);
+                String facts = refund.state() + " " + refund.booking() + " " + money(refund)
+                        + (reason == CaseReason.NOT_PAID_AFTER_ALL ? unpaid() : "");
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
             }
         }
@@ -46,13 +47,26 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
      * money stood in for the missing one, or because one of two payouts had not arrived.
      */
     private String money(@Nullable Refund refund) {
-        return Stream.concat(refund == null ? Stream.of() : confirmedFor(refund).stream(), books.irregular())
+        return Stream.concat(refund == null ? Stream.of() : confirmedFor(refund).stream(), books.unusual())
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .map(paid -> paid.id() + " " + paid.amount() + " " + isPending(paid) + " " + debtsClosedBy(paid))
                 .toList()
                 .toString();
+    }
+
+    /** What has failed or come back. Operators may have accepted a shortfall for money that only they had seen, or that was still to come. */
+    private String unpaid() {
+        return books.outflows().stream()
+                        .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
+                        .map(Outflow::id)
+                        .toList()
+                + " "
+                + refunds.stream()
+                        .filter(refund -> refund.byOperator() && refund.endedUnpaid())
+                        .map(Refund::id)
+                        .toList();
     }
 
     private static boolean isOpenDispute(Outflow outflow) {
@@ -87,8 +101,10 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         if (pays == null) {
             return refunds;
         }
-        Refund own = books.refund(pays);
-        if (!own.endedUnpaid() && outflow.kind() != Kind.TRANSFER) {
+        // The audit also counts books whose refund is missing.
+        Refund own =
+                refunds.stream().filter(refund -> refund.id() == pays).findAny().orElse(null);
+        if (own == null || (!own.endedUnpaid() && outflow.kind() != Kind.TRANSFER)) {
             return List.of();
         }
         return refunds.stream()

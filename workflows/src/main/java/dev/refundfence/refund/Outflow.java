@@ -138,14 +138,17 @@ public record Outflow(
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
     }
 
-    /** Whether operators have dismissed this refund although the provider may still pay it. */
-    boolean isDismissedButPending() {
-        return kind == Kind.REFUND && !counts() && status.proven() == ReportedRefund.Status.PENDING;
+    /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
+    boolean isDismissedAgainstProof() {
+        return !counts()
+                && source != Source.CALLER
+                && status.proven() != null
+                && status.proven() != ReportedRefund.Status.FAILED;
     }
 
-    /** Whether the provider has more to tell. What operators have confirmed or relied on is polled, because it may have come back unreported. */
+    /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
     public boolean needsLookUp() {
-        return status.needsLookUp() || (kind != Kind.TRANSFER && counts() && watched);
+        return status.needsLookUp() || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof()));
     }
 
     /** What a decision about it rests on. */

@@ -129,7 +129,7 @@ public final class PaymentBooks {
     /**
      * Each list has the oldest first.
      *
-     * @param deferredAt when a request of the caller was first refused without being stored; null if none was
+     * @param deferredAt when a request of the caller was first refused, stored or not; null if none was
      */
     public PaymentBooks(
             Money captured,
@@ -206,7 +206,7 @@ public final class PaymentBooks {
         return Stream.concat(
                         Stream.ofNullable(deferredAt),
                         refunds.values().stream()
-                                .filter(Refund::mayBeAskedAgain)
+                                .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))
                 .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
@@ -271,7 +271,7 @@ public final class PaymentBooks {
         long taken = taken(Outflow::counts);
         long irregular = open().filter(Refund::byOperator).count()
                 + outflows.stream()
-                        .filter(outflow -> outflow.isDismissedButPending() || outflow.isDismissedButInDoubt())
+                        .filter(outflow -> outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
                         .count()
                 + outflows.stream()
                         .filter(outflow -> outflow.counts()
@@ -360,6 +360,11 @@ public final class PaymentBooks {
     /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
     public @Nullable CaseReason difference(Refund refund) {
         return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).difference(refund);
+    }
+
+    /** Those that count and are not plain, or would cease to be if a request were refused. */
+    Stream<Outflow> unusual() {
+        return outflows.stream().filter(outflow -> outflow.counts() && (!isPlain(outflow) || isByOperator(outflow)));
     }
 
     Stream<Outflow> irregular() {

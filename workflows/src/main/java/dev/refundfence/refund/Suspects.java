@@ -40,15 +40,15 @@ public final class Suspects {
     /** The outflows that may have paid the debt of a refund that the provider has not paid. */
     public List<Outflow> ofTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream()
-                .filter(outflow -> outflow.isDismissedButPending() && !Objects.equals(outflow.pays(), refund.id()));
+                .filter(outflow -> outflow.isDismissedAgainstProof() && !Objects.equals(outflow.pays(), refund.id()));
         return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
                 .filter(outflow -> owed.stream().noneMatch(answer -> answer.knew(outflow)))
                 .toList();
     }
 
-    /** The suspects that do not count, because operators have dismissed them while the provider shows them as pending. */
+    /** The suspects that do not count, because operators have dismissed them against the provider's last proof. */
     public List<Outflow> dismissed() {
-        return ofTransfer().stream().filter(Outflow::isDismissedButPending).toList();
+        return ofTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
     }
 
     /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */

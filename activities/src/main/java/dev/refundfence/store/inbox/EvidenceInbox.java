@@ -31,6 +31,7 @@ import dev.refundfence.store.job.EvidenceRule;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
@@ -252,7 +253,12 @@ public final class EvidenceInbox {
                 outflow.set(OutflowStatus.NONE);
             }
             outflow.learn(chargeback, origin, null);
-            return EvidenceRule.save(sql, null, outflow, "failed");
+            var saved = EvidenceRule.save(sql, null, outflow, "failed");
+            OutflowsRecord row = outflow.row();
+            if (chargeback.status() == ReportedRefund.Status.FAILED && row.getScope() != null) {
+                Disputes.doubtCallersLosses(sql, Balances.lock(sql, row.getScope(), row.getPaymentId()));
+            }
+            return saved;
         });
     }
 

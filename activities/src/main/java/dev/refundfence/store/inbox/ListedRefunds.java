@@ -1,6 +1,7 @@
 package dev.refundfence.store.inbox;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.Money;
@@ -20,17 +21,35 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Those that are neither proven nor reserved, nor failures of which we never heard. Two statements for all, because each concurrent refund of a payment lists the others. */
+    /** An open refund that we have sent. Its reservation stands for its entry until its own call is booked. */
+    private record Send(String providerPaymentId, Money amount) {
+        boolean explains(ProviderEvent entry) {
+            ReportedRefund told = entry.refund();
+            return amount.equals(entry.reply().amount())
+                    && (told == null
+                            || told.providerPaymentIds().isEmpty()
+                            || told.providerPaymentIds().contains(providerPaymentId));
+        }
+    }
+
+    /** Those that are neither proven nor our own open sends, nor failures of which we never heard. Two statements for all, because each concurrent refund of a payment lists the others. */
     static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
-        Map<String, Money> reserved = sql.select(
-                        REFUND_JOBS.PROVIDER_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.CURRENCY)
+        Map<String, Send> sends = sql.select(
+                        REFUND_JOBS.PROVIDER_KEY,
+                        PAYMENTS.PROVIDER_PAYMENT_ID,
+                        REFUND_JOBS.AMOUNT_MINOR,
+                        REFUND_JOBS.CURRENCY)
                 .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
+                .straightJoin(PAYMENTS)
+                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
                 .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
                         .flatMap(event -> Stream.ofNullable(event.about().providerKey()))
                         .toList()))
                 .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
-                .fetchMap(REFUND_JOBS.PROVIDER_KEY, row -> new Money(row.value2(), row.value3()));
+                .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
+                .fetchMap(
+                        REFUND_JOBS.PROVIDER_KEY, row -> new Send(row.value2(), new Money(row.value3(), row.value4())));
         Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
                 .from(OUTFLOWS)
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
@@ -41,15 +60,14 @@ final class ListedRefunds {
                 .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
         return listed.stream()
                 .filter(event -> {
-                    Money reservation = reserved.get(event.about().providerKey());
+                    Send send = sends.get(event.about().providerKey());
                     ReportedRefund told = event.refund();
                     // Some providers list the requests that they refused. One of ours may fail before its success
                     // arrives.
                     if (told != null && told.status() == ReportedRefund.Status.FAILED) {
-                        return reservation != null || proven.containsKey(told.providerRefundId());
+                        return send != null || proven.containsKey(told.providerRefundId());
                     }
-                    return reservation == null
-                            || !reservation.equals(event.reply().amount());
+                    return send == null || !send.explains(event);
                 })
                 .filter(event -> event.refund() == null
                         || !event.refund()

@@ -110,9 +110,8 @@ public final class RefundIntake {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
         // The caller may ask again, and somebody may pay the customer meanwhile.
-        if (operator == null
-                && (answer instanceof Conflict
-                        || (answer instanceof Refused refused && !refused.code().isStored()))) {
+        // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
+        if (operator == null && (answer instanceof Conflict || answer instanceof Refused)) {
             transactions.write(sql -> sql.update(PAYMENTS)
                     .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
                     .where(

@@ -179,9 +179,13 @@ public final class Disputes {
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
         if (is(deciding(reports), dispute.status())) {
-            book(sql, payment, reports, isResult && !shown);
+            book(sql, payment, reports, isResult && (changed || !shown));
         }
-        if (changed && status == Status.WON) {
+        boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
+        if (isWin) {
+            Cases.reopenShortfalls(sql, payment);
+        }
+        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasGivenBack(sql, payment, disputes.values()))) {
             doubtCallersLosses(sql, payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
@@ -191,8 +195,22 @@ public final class Disputes {
         }
     }
 
-    /** A loss that the caller has reported may be this very dispute. No look-up can tell, so it ends as a case. */
-    private static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
+    /** Whether the provider, one of its files or operators have said that we have won a dispute of this payment. */
+    private static boolean hasGivenBack(
+            DSLContext sql, PaymentsRecord payment, Collection<Result<DisputeReportsRecord>> disputes) {
+        return disputes.stream().anyMatch(reports -> standing(reports) == Status.WON)
+                || sql.fetchExists(
+                        OUTFLOWS,
+                        Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
+                        OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()),
+                        OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()),
+                        OUTFLOWS.HINT
+                                .eq(ReportedRefund.Status.FAILED.word())
+                                .or(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word())));
+    }
+
+    /** After a win: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
+    public static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
         for (Outflow loss : Balances.books(sql, payment).outflows()) {
             if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
                 LockedOutflow outflow = LockedOutflow.lock(sql, loss.id());
@@ -228,9 +246,9 @@ public final class Disputes {
                 .execute();
     }
 
-    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. A new event of a loss also counts against operators who dismissed an earlier one. */
+    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. A new event of a loss, or the loss of a dispute that was open again, also counts against operators who dismissed an earlier one. */
     private static void book(
-            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNewEvent) {
+            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNews) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
@@ -249,7 +267,7 @@ public final class Disputes {
                 deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Instant dismissedAt = outflow.row().getOverruled() ? outflow.row().getReversedAt() : null;
-        if (isNewEvent
+        if (isNews
                 && is(deciding, Status.LOST)
                 && dismissedAt != null
                 && latestTime(deciding).isAfter(dismissedAt)) {

@@ -132,12 +132,19 @@ public final class LockedOutflow {
         boolean onlyPeople = outflow().source().isRefutable() && !row.getOverruled();
         boolean names = job != null || !told.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyPeople && names;
+        // A key alone does not move what the provider has listed under another payment.
+        boolean staysPlaced = job != null
+                && told.providerPaymentIds().isEmpty()
+                && !onlyPeople
+                && row.getScope() != null
+                && !paymentOf(row).equals(List.of(job.getScope(), job.getPaymentId()));
         if (names
+                && !staysPlaced
                 && (!row.getOverruled() || (fromProvider && !outflow().counts()))
                 && (fromProvider
                         || (row.getScope() == null
                                 && (onlyPeople || Outflows.paymentIds(row).isEmpty())))) {
-            place(told.providerPaymentIds(), job, false);
+            place(told.providerPaymentIds(), job, fromProvider && job != null && namesAnotherPayment(told, job));
         }
         Money stored = outflow().amount();
         Money amount = told.amount();
@@ -154,9 +161,19 @@ public final class LockedOutflow {
         }
     }
 
-    private void place(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean proven) {
+    private boolean namesAnotherPayment(ReportedRefund told, RefundJobsRecord job) {
+        return sql.fetchExists(
+                PAYMENTS,
+                PAYMENTS.PROVIDER.eq(row.getProvider()),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
+                Balances.is(job.getScope(), job.getPaymentId()).not());
+    }
+
+    /** {@code idsDecide}: whether the payment's ids count for more than the refund that the report names. */
+    private void place(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean idsDecide) {
         boolean onItsPayment = job != null
-                && (!proven
+                && (!idsDecide
                         || paymentIds.isEmpty()
                         || sql.fetchExists(
                                 PAYMENTS,

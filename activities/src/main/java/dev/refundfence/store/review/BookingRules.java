@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.Outflow.Kind;
@@ -79,6 +80,14 @@ record BookingRules(Situation situation) {
                             + " has failed or was dismissed; if the customer has it, use confirm_outflow first");
         }
         Money reported = outflow.amount();
+        if (row.getBookedAt() != null
+                && situation.books().difference(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
+                && outflow.isConfirmed()) {
+            return new Refused(
+                    Obstacle.NOT_APPLICABLE,
+                    "the refund is booked as " + outflow.describe()
+                            + " already, which is pending; wait for it, or use accept_difference");
+        }
         // Operators may overrule an amount that is only reported, but only by naming one.
         boolean binding = outflow.status().proven() != null || details.movedMinor() == null;
         return reported == null || !binding || reported.equals(details.moved(situation.ordered()))

@@ -135,8 +135,15 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 Situation paid = situation.ofRefundPaidBy(details.outflow());
                 yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
             }
-            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, ACCEPT_DIFFERENCE, RECORD_TRANSFER -> null;
+            // An open dispute may seem to stand in for the missing money, and then be won.
+            case ACCEPT_DIFFERENCE -> situation.disputed() && isShortfall(details) ? DISPUTED : null;
+            case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, RECORD_TRANSFER -> null;
         };
+    }
+
+    private boolean isShortfall(Details details) {
+        CasesRecord named = situation.storedCase(details.caseId());
+        return named != null && CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason());
     }
 
     // A transfer that two operators have confirmed is a fact, whatever has happened since.
@@ -172,7 +179,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         }
         String anyway = "; if you have checked it there and paid anyway, "
                 + (situation.own(Kind.TRANSFER).isEmpty()
-                        ? "use record_transfer on the payment"
+                        ? "use record_transfer on the payment, or on its correct registration if this one has a wrong id"
                         : "use confirm_outflow on the transfer, and propose this again");
         return switch (read) {
             case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent) ->

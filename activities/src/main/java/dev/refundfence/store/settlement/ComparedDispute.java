@@ -52,7 +52,11 @@ record ComparedDispute(
         boolean isDismissed =
                 isSettledAsReversed() && outflow != null && outflow.status().overruled();
         if (isDismissed || (isSettledAsReversed() && !isTaken())) {
-            return List.of();
+            // It may have been dismissed as a copy of a loss that the caller has reported, which a reversal puts in
+            // doubt.
+            return here.stream()
+                    .filter(line -> isDismissed && !isTaken() && line.status() != Status.CHARGEBACK)
+                    .toList();
         }
         return here.stream()
                 .filter(line -> line.status() == Status.CHARGEBACK || !isTaken())

@@ -9,6 +9,7 @@ import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
@@ -63,7 +64,9 @@ class SendAgainTest {
         assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());
-        assertThat(calls.begin(unheard, NextAction.SEND, order -> "request")).isInstanceOf(BeginAnswer.Begun.class);
+        var read = new PaymentRead.Shown(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
+        assertThat(calls.begin(unheard, NextAction.SEND, read, order -> "request"))
+                .isInstanceOf(BeginAnswer.Begun.class);
         ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");
 
