@@ -8,6 +8,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
@@ -273,17 +274,22 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void an_accepted_shortfall_opens_again_when_money_fails_that_only_the_operators_had_seen() {
         shortfall();
-        provider.make(null, 3_000);
+        provider.make(null, 100);
+        change(1, Status.SUCCEEDED);
+        provider.make(null, 2_900);
         acceptCases();
 
-        change(1, Status.FAILED);
+        change(2, Status.FAILED);
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
     @Test
-    void a_shortfall_cannot_be_accepted_during_a_dispute() {
+    void a_shortfall_cannot_be_accepted_without_money_in_the_books_or_during_a_dispute() {
         shortfall();
+        proposeToAcceptCases();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        refundInDashboard();
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
 
         proposeToAcceptCases();
@@ -306,11 +312,26 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void an_accepted_shortfall_opens_again_when_a_dispute_is_won_whose_opening_was_not_reported() {
         shortfall();
+        refundInDashboard();
         acceptCases();
 
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
 
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        Instant lostAgain = books.transactions.read(DatabaseClock::read);
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        assertThat(books.entries()).containsExactly("reversed 0");
+
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
     /** A refund is closed with one made in the dashboard, which then comes back. */

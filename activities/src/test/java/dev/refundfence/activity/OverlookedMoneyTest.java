@@ -227,7 +227,8 @@ class OverlookedMoneyTest extends ReadablePayment {
                                 Resolution.CONFIRM_SUCCEEDED,
                                 Details.booking(provider.refunds.getFirst().id, null)),
                         Resolutions.Manner.SINGLY))
-                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+                .as("booking it again would change nothing")
+                .isInstanceOf(ResolutionAnswer.Refused.class);
         refundInDashboard();
 
         change(provider.refunds.getFirst(), Status.SUCCEEDED);

@@ -151,6 +151,16 @@ class UnreadPaymentTest {
         assertThat(provider.refunds).hasSize(1);
     }
 
+    @Test
+    void a_request_after_a_failed_refund_by_hand_is_stopped_by_its_unreported_replacement() {
+        var failed = provider.make(null, 3_000);
+        failed.status = Status.FAILED;
+        books.tell(provider.event(failed, DashboardProvider.Form.FULL));
+        provider.make(null, 3_000);
+
+        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
     private String stateAfterLookUps(long job) {
         turn(job);
         books.lookUp();

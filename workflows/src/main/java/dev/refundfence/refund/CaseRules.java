@@ -21,8 +21,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         for (Refund refund : refunds) {
             CaseReason reason = difference(refund);
             if (reason != null) {
-                String facts = refund.state() + " " + refund.booking() + " " + money(refund)
-                        + (reason == CaseReason.NOT_PAID_AFTER_ALL ? unpaid() : "");
+                String facts = refund.state() + " " + refund.booking() + " " + money(refund) + unpaid();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
             }
         }
@@ -56,11 +55,11 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 .toString();
     }
 
-    /** What has failed or come back. Operators may have accepted a shortfall for money that only they had seen, or that was still to come. */
+    /** What has failed or come back. Operators may have accepted a difference for money that only they had seen, or that was still to come. */
     private String unpaid() {
         return books.outflows().stream()
                         .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
-                        .map(Outflow::id)
+                        .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
                 + refunds.stream()

@@ -70,6 +70,12 @@ public final class Suspects {
                 .toList();
     }
 
+    /** Whether any confirmed outflow pays this refund, or may have paid its debt. */
+    public boolean hasConfirmedMoney() {
+        return books.paying(refund).stream().anyMatch(Outflow::isConfirmed)
+                || !mayHavePaid().isEmpty();
+    }
+
     /**
      * The open refunds that operators may have asked for in place of a failed one, and that have no outflow yet. This refund may be the
      * caller's own second request for that debt, so it waits for them. Of two such refunds the earlier goes first.

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
  * @param irregular whether the payment has outflows that are not plain
  * @param hasOutflows whether any outflow pays this refund
- * @param mayBeSettled whether somebody had a reason to pay this debt by hand: a request for the payment is unpaid, or this refund
- *     has been in review
+ * @param mayBeSettled whether somebody had a reason to pay this debt by hand: a request for the payment is unpaid, money
+ *     has been reported outside, even if it came back, or this refund has been in review
  * @param unplaced whether a refund of this amount was reported without its payment, and is still being looked up
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
@@ -68,6 +68,8 @@ public record RefundHistory(
                         WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
                     OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                         WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 0 AND j.refused = 1)
+                    OR EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
+                        WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id IS NULL)
                     OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
                     WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND f.amount_minor = ? AND f.state = 'reported'

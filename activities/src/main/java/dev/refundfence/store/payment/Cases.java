@@ -2,7 +2,6 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.CASES;
 
-import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.schema.tables.records.CasesRecord;
@@ -35,12 +34,11 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.facts());
     }
 
-    /** Operators may have accepted {@code not_paid_after_all} because of a dispute, which is now won. The payment must be locked. */
-    static void reopenShortfalls(DSLContext sql, PaymentsRecord payment) {
+    /** Operators may have accepted a difference because of a dispute, which is now won. The payment must be locked. */
+    static void reopen(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
-                .and(CASES.REASON.eq(CaseReason.NOT_PAID_AFTER_ALL.word()))
                 .execute();
     }
 

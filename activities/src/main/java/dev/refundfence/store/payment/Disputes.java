@@ -40,13 +40,20 @@ public final class Disputes {
 
     private Disputes() {}
 
-    /** Stores the report of an event or a caller. Idempotent. Returns whether it is new and its payment is registered. */
+    /** Stores the report of an event or a caller. Idempotent. Returns whether it is news about a registered payment. */
     public static boolean store(Transactions transactions, Payment.At payment, Dispute dispute) {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute, false));
         } catch (DuplicateKeyException duplicate) {
-            return false;
+            return dispute.status() == Status.LOST && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
         }
+    }
+
+    /** A read may have shown this loss before its event came. Only the event's date tells that it is newer than a dismissal. */
+    private static boolean bookOvertaken(DSLContext sql, Payment.At at, Dispute loss) {
+        PaymentsRecord payment = lock(sql, at);
+        return payment != null
+                && book(sql, payment, Objects.requireNonNull(reports(sql, at).get(loss.id())), loss.reportedAt());
     }
 
     /**
@@ -179,11 +186,11 @@ public final class Disputes {
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
         if (is(deciding(reports), dispute.status())) {
-            book(sql, payment, reports, isResult && (changed || !shown));
+            book(sql, payment, reports, isResult && (changed || !shown) ? latestTime(deciding(reports)) : null);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
-            Cases.reopenShortfalls(sql, payment);
+            Cases.reopen(sql, payment);
         }
         if (isWin || (dispute.id().startsWith(OF_CALLER) && hasGivenBack(sql, payment, disputes.values()))) {
             doubtCallersLosses(sql, payment);
@@ -228,7 +235,7 @@ public final class Disputes {
         if (!disputes.isEmpty()) {
             PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
             flag(sql, payment, disputes, false);
-            disputes.forEach(reports -> book(sql, payment, reports, false));
+            disputes.forEach(reports -> book(sql, payment, reports, null));
         }
         return !disputes.isEmpty();
     }
@@ -246,16 +253,21 @@ public final class Disputes {
                 .execute();
     }
 
-    /** Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it. A new event of a loss, or the loss of a dispute that was open again, also counts against operators who dismissed an earlier one. */
-    private static void book(
-            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNews) {
+    /**
+     * Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it.
+     * Returns whether that has changed.
+     *
+     * @param newsAt the time of a new result; null if there is none. A loss after a dismissal counts again
+     */
+    private static boolean book(
+            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, @Nullable Instant newsAt) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
         Condition itsOutflow =
                 Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
-            return;
+            return false;
         }
         var origin = new Origin(
                 payment.getProvider(),
@@ -267,10 +279,7 @@ public final class Disputes {
                 deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Instant dismissedAt = outflow.row().getOverruled() ? outflow.row().getReversedAt() : null;
-        if (isNews
-                && is(deciding, Status.LOST)
-                && dismissedAt != null
-                && latestTime(deciding).isAfter(dismissedAt)) {
+        if (newsAt != null && dismissedAt != null && newsAt.isAfter(dismissedAt) && is(deciding, Status.LOST)) {
             outflow.set(
                     outflow.outflow().status().hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
         }
@@ -282,8 +291,9 @@ public final class Disputes {
                         status(deciding).ofMoney()),
                 origin,
                 null);
-        outflow.save();
+        boolean changed = outflow.save();
         outflow.recount();
+        return changed;
     }
 
     private static Condition ofPayment(Payment.At payment) {

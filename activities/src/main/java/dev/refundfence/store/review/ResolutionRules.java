@@ -135,15 +135,26 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 Situation paid = situation.ofRefundPaidBy(details.outflow());
                 yield paid == null ? null : new OpenSends(paid, contract).beforeDismissal();
             }
-            // An open dispute may seem to stand in for the missing money, and then be won.
-            case ACCEPT_DIFFERENCE -> situation.disputed() && isShortfall(details) ? DISPUTED : null;
+            case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
             case LOOK_UP_AGAIN, CONFIRM_OUTFLOW, RECORD_TRANSFER -> null;
         };
     }
 
-    private boolean isShortfall(Details details) {
-        CasesRecord named = situation.storedCase(details.caseId());
-        return named != null && CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason());
+    /** Only money in the books can stand in for a refund that is not paid, because only its return would open the case again. */
+    private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
+        if (named == null || !CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason())) {
+            return null;
+        }
+        if (situation.disputed()) {
+            return DISPUTED;
+        }
+        PaymentBooks books = situation.books();
+        return books.suspects(books.refund(named.getJobId())).hasConfirmedMoney()
+                ? null
+                : new Refused(
+                        Obstacle.NOT_APPLICABLE,
+                        "the books have no confirmed money that may have paid this refund; if the customer has it, wait until the"
+                                + " provider reports it, or use confirm_outflow or record_transfer; if not, use confirm_nothing_moved");
     }
 
     // A transfer that two operators have confirmed is a fact, whatever has happened since.
