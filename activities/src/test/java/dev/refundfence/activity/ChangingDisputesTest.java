@@ -7,6 +7,7 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
@@ -184,5 +185,21 @@ class ChangingDisputesTest extends ReadablePayment {
         store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, true);
 
         assertThat(books.balance().disputed()).isTrue();
+    }
+
+    @Test
+    void a_second_win_beats_operators_who_confirmed_the_unreported_second_loss() {
+        for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.WON)) {
+            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(status));
+        }
+        confirm(Outflow.Kind.DISPUTE);
+        assertThat(books.entries()).contains("confirmed 3000");
+        Instant wonAgain = books.transactions.read(DatabaseClock::read);
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.WON, THIRTY, wonAgain));
+
+        assertThat(books.entries()).doesNotContain("confirmed 3000");
     }
 }

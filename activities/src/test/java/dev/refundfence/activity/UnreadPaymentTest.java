@@ -161,6 +161,17 @@ class UnreadPaymentTest {
         assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
     }
 
+    @Test
+    void a_line_without_a_payment_causes_a_read_even_when_its_look_up_is_overdue() {
+        books.importLine(new ReportedRefund(
+                provider.make(null, 3_000).id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
+        store.rows.execute("UPDATE outflows SET overdue = TRUE WHERE provider_account = '" + provider.name + "'");
+
+        turn(books.accept(3_000));
+
+        assertThat(provider.refunds).hasSize(1);
+    }
+
     private String stateAfterLookUps(long job) {
         turn(job);
         books.lookUp();

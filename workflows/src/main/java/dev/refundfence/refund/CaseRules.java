@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,11 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
      * money stood in for the missing one, or because one of two payouts had not arrived.
      */
     private String money(@Nullable Refund refund) {
-        return Stream.concat(refund == null ? Stream.of() : confirmedFor(refund).stream(), books.unusual())
+        return Stream.of(
+                        refund == null ? Stream.<Outflow>of() : confirmedFor(refund).stream(),
+                        books.unusual(),
+                        books.outflows().stream().filter(outflow -> debtsClosedBy(outflow) > 0))
+                .flatMap(Function.identity())
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))

@@ -73,8 +73,7 @@ public record RefundHistory(
                     OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
                     WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND f.amount_minor = ? AND f.state = 'reported'
-                    AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL
-                    AND NOT f.overdue)
+                    AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL)
                     AS unplaced,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,

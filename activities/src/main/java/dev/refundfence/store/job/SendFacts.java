@@ -16,6 +16,7 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Outflows;
 import java.util.Set;
+import org.jooq.impl.DSL;
 
 /** Reads what {@link SendRules} decides on. For the usual refund that takes no statement besides those of its lock. */
 final class SendFacts {
@@ -44,15 +45,18 @@ final class SendFacts {
     static SendRules.Payment payment(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         boolean waits = !contract.showsOutflows() && contract.lookup().findsAnyRefund();
-        return payment(
-                refund, waits && (history.unplaced() || (history.mayBeSettled() && hasUnplacedOfAnyAmount(refund))));
+        return payment(refund, waits && (history.unplaced() || history.mayBeSettled()) && awaitsUnplaced(refund));
     }
 
-    private static boolean hasUnplacedOfAnyAmount(LockedRefund refund) {
+    /** Operators cannot dismiss an outflow without a payment, so an overdue one is not waited for. */
+    private static boolean awaitsUnplaced(LockedRefund refund) {
         return refund.sql.fetchExists(
                 OUTFLOWS,
                 Outflows.ofAccount(refund.row.getProvider(), refund.row.getProviderAccount(), Outflow.Kind.REFUND),
                 OUTFLOWS.PROVIDER_PAYMENT_ID.isNull().and(OUTFLOWS.SCOPE.isNull()),
+                refund.history().mayBeSettled()
+                        ? DSL.noCondition()
+                        : OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()),
                 OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()),
                 OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse()));
     }

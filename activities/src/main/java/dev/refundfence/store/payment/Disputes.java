@@ -45,15 +45,18 @@ public final class Disputes {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute, false));
         } catch (DuplicateKeyException duplicate) {
-            return dispute.status() == Status.LOST && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
+            return dispute.status() != Status.OPEN && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
         }
     }
 
-    /** A read may have shown this loss before its event came. Only the event's date tells that it is newer than a dismissal. */
-    private static boolean bookOvertaken(DSLContext sql, Payment.At at, Dispute loss) {
+    /** A read may have shown this result before its event came. Only the event's date tells that it is newer than the operators' decision. */
+    private static boolean bookOvertaken(DSLContext sql, Payment.At at, Dispute result) {
         PaymentsRecord payment = lock(sql, at);
+        List<DisputeReportsRecord> reports =
+                Objects.requireNonNull(reports(sql, at).get(result.id()));
         return payment != null
-                && book(sql, payment, Objects.requireNonNull(reports(sql, at).get(loss.id())), loss.reportedAt());
+                && is(deciding(reports), result.status())
+                && book(sql, payment, reports, result.reportedAt());
     }
 
     /**
@@ -257,7 +260,7 @@ public final class Disputes {
      * Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it.
      * Returns whether that has changed.
      *
-     * @param newsAt the time of a new result; null if there is none. A loss after a dismissal counts again
+     * @param newsAt the time of a new result; null if there is none. It beats an earlier decision of operators
      */
     private static boolean book(
             DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, @Nullable Instant newsAt) {
@@ -278,10 +281,11 @@ public final class Disputes {
         Money amount =
                 deciding.getAmountMinor() == null ? null : new Money(deciding.getAmountMinor(), deciding.getCurrency());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
-        Instant dismissedAt = outflow.row().getOverruled() ? outflow.row().getReversedAt() : null;
-        if (newsAt != null && dismissedAt != null && newsAt.isAfter(dismissedAt) && is(deciding, Status.LOST)) {
-            outflow.set(
-                    outflow.outflow().status().hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+        Outflow was = outflow.outflow();
+        Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
+        if (was.status().overruled() && newsAt != null && decidedAt != null && newsAt.isAfter(decidedAt)) {
+            outflow.set(new OutflowStatus(
+                    was.state(), was.status().proven(), false, was.status().doubt()));
         }
         outflow.learn(
                 new ReportedRefund(

@@ -149,6 +149,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             return DISPUTED;
         }
         PaymentBooks books = situation.books();
+        if (!books.awaited().isEmpty()) {
+            return awaited(books.awaited().getLast());
+        }
         return books.suspects(books.refund(named.getJobId())).hasConfirmedMoney()
                 ? null
                 : new Refused(
@@ -254,10 +257,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return awaited.isEmpty()
                 ? suspects(
                         situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
-                : new Refused(
-                        Obstacle.MAY_BE_PAID,
-                        awaited.getLast().describe()
-                                + " was reported for this payment; wait until it is confirmed or refuted");
+                : awaited(awaited.getLast());
+    }
+
+    private static Refused awaited(Outflow reported) {
+        return new Refused(
+                Obstacle.MAY_BE_PAID,
+                reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
     }
 
     private static @Nullable Refused suspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {

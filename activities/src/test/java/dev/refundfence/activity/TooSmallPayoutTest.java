@@ -1,0 +1,61 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A refund of 30.00 EUR is closed with 20.00 EUR that were refunded in the dashboard. */
+@Tag("service")
+class TooSmallPayoutTest extends ReadablePayment {
+
+    @BeforeEach
+    void closeWithTooLittle() {
+        long job = books.accept(3_000);
+        books.tell(provider.event(provider.make(null, 2_000), DashboardProvider.Form.FULL));
+        books.lookUp();
+        turn(job);
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(job).suspects().getLast().id()));
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void the_shortfall_cannot_be_accepted_while_the_rest_is_only_reported() {
+        hint(3_000);
+
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void the_accepted_shortfall_opens_again_when_the_refund_of_the_rest_closes_another_debt() {
+        refusal = new ProviderOutcome.Declined("card_gone");
+        long other = books.accept(1_000);
+        sendAsAlsoOwed(other);
+        store.rows.sendsWereBegun(other, "2 HOUR");
+        refusal = null;
+        sendAsAlsoOwed(books.accept(1_000));
+        acceptCases();
+
+        long rest = store.standing(other).suspects().getLast().id();
+        assertThat(books.resolve(other, Resolution.ALREADY_PAID, Details.ofOutflow(rest)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    private void sendAsAlsoOwed(long job) {
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        turn(job);
+    }
+}
