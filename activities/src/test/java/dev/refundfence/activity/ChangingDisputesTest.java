@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disputes whose results change, while events are lost or dated by another clock than our reads. */
 @Tag("service")
@@ -194,12 +196,37 @@ class ChangingDisputesTest extends ReadablePayment {
         }
         confirm(Outflow.Kind.DISPUTE);
         assertThat(books.entries()).contains("confirmed 3000");
-        Instant wonAgain = books.transactions.read(DatabaseClock::read);
+
         books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
 
-        books.inbox.store(
-                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.WON, THIRTY, wonAgain));
-
         assertThat(books.entries()).doesNotContain("confirmed 3000");
+    }
+
+    @Test
+    void a_second_loss_that_a_read_showed_first_beats_a_dismissal_by_the_date_of_its_event() {
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        Instant lostAgain = books.transactions.read(DatabaseClock::read);
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        assertThat(books.entries()).containsExactly("reversed 0");
+
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_loss_that_both_the_caller_and_the_provider_report_is_a_case(boolean callerFirst) {
+        List<Runnable> reports = List.of(
+                () -> store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true),
+                () -> report(Dispute.Status.LOST, 0));
+        (callerFirst ? reports : reports.reversed()).forEach(Runnable::run);
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
     }
 }

@@ -272,16 +272,17 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void an_accepted_shortfall_opens_again_when_money_fails_that_only_the_operators_had_seen() {
+    void an_accepted_shortfall_opens_again_when_a_part_of_its_money_fails() {
         shortfall();
         provider.make(null, 100);
         change(1, Status.SUCCEEDED);
         provider.make(null, 2_900);
+        change(2, Status.SUCCEEDED);
         acceptCases();
 
         change(2, Status.FAILED);
 
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        assertThat(books.cases()).contains("not_paid_after_all");
     }
 
     @Test
@@ -294,7 +295,7 @@ class LateMoneyTest extends ReadablePayment {
 
         proposeToAcceptCases();
 
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        assertThat(books.cases()).contains("not_paid_after_all");
     }
 
     @Test

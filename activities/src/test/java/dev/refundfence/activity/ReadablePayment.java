@@ -187,6 +187,17 @@ abstract class ReadablePayment {
                 new Proposal(payment, standing.version(), resolution, Details.ofOutflow(id), grounds, "ann"));
     }
 
+    void recordTransfer(long minor) {
+        var payment = new Subject.OfPayment(SHOP, provider.name);
+        store.decide(new Proposal(
+                payment,
+                store.resolutions.standing(payment).version(),
+                Resolution.RECORD_TRANSFER,
+                Details.booking(null, minor),
+                new Proposal.Grounds("the bank", "sent there"),
+                "ann"));
+    }
+
     /** Two operators accept each open case as true. */
     void acceptCases() {
         proposeToAcceptCases();

@@ -11,14 +11,11 @@ import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Subject;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -111,14 +108,7 @@ class SameDebtTest extends ReadablePayment {
 
     @Test
     void so_is_a_dispute_that_is_lost_after_a_transfer_that_closed_no_refund() {
-        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        store.decide(new Proposal(
-                payment,
-                store.resolutions.standing(payment).version(),
-                Resolution.RECORD_TRANSFER,
-                Details.booking(null, 3_000L),
-                new Proposal.Grounds("the bank", "sent there"),
-                "ann"));
+        recordTransfer(3_000);
         assertThat(books.cases()).isEmpty();
 
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
@@ -183,6 +173,51 @@ class SameDebtTest extends ReadablePayment {
         refundInDashboard();
 
         assertThat(books.cases()).containsExactlyInAnyOrder("succeeded_after_failed", "paid_twice");
+    }
+
+    @Test
+    void closing_a_refund_with_other_money_is_a_case_if_its_retry_was_paid_too() {
+        long job = failed();
+        refusal = null;
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        refundInDashboard();
+
+        long byHand = store.standing(job).suspects().stream()
+                .filter(entry -> entry.operationKey() == null)
+                .findAny()
+                .orElseThrow()
+                .id();
+        books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(byHand));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_booking_of_more_than_was_paid_cannot_be_accepted() {
+        long job = books.accept(3_000);
+        var small = provider.make(null, 2_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(small.id, null));
+        books.lookUp();
+
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("booking_differs");
+    }
+
+    @Test
+    void a_return_that_a_file_lists_under_an_id_of_its_own_is_found_by_our_key() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(books.source(), new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
     }
 
     @Test

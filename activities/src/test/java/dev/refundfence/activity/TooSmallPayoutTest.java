@@ -37,6 +37,17 @@ class TooSmallPayoutTest extends ReadablePayment {
     }
 
     @Test
+    void the_shortfall_can_be_accepted_only_once_the_books_have_all_of_the_rest() {
+        recordTransfer(900);
+        proposeToAcceptCases();
+        assertThat(books.cases()).contains("not_paid_after_all");
+
+        recordTransfer(100);
+
+        acceptCases();
+    }
+
+    @Test
     void the_accepted_shortfall_opens_again_when_the_refund_of_the_rest_closes_another_debt() {
         refusal = new ProviderOutcome.Declined("card_gone");
         long other = books.accept(1_000);

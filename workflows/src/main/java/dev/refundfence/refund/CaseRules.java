@@ -106,18 +106,28 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             return refunds;
         }
         // The audit also counts books whose refund is missing.
-        Refund own =
-                refunds.stream().filter(refund -> refund.id() == pays).findAny().orElse(null);
-        if (own == null || (!own.endedUnpaid() && outflow.kind() != Kind.TRANSFER)) {
+        Refund own = books.find(pays);
+        if (own == null) {
             return List.of();
         }
-        return refunds.stream()
-                .filter(other -> other.id() != own.id() && !isAlsoOwed(own, other) && !isAlsoOwed(other, own))
-                .filter(other -> books.mayRepeat(own, other)
-                        || other.endedUnpaid()
-                        || (other.booking() != null
-                                && outflow.leftBefore(other.booking().at())))
+        Stream<Refund> others = !own.endedUnpaid() && outflow.kind() != Kind.TRANSFER
+                ? closedInSpiteOf(own)
+                : refunds.stream()
+                        .filter(other -> books.mayRepeat(own, other)
+                                || other.endedUnpaid()
+                                || (other.booking() != null
+                                        && outflow.leftBefore(other.booking().at())));
+        return others.filter(other -> other.id() != own.id() && !isAlsoOwed(own, other) && !isAlsoOwed(other, own))
                 .toList();
+    }
+
+    /** The refunds that operators have closed with some money, when {@code retry} may have been asked for in their place already. */
+    private Stream<Refund> closedInSpiteOf(Refund retry) {
+        return answers.stream()
+                .filter(answer -> answer.paid() && retry.acceptedAt().isBefore(answer.at()))
+                .map(answer -> books.refund(answer.refundId()))
+                .filter(closed -> closed.paidAnotherWay() && closed.id() < retry.id())
+                .filter(closed -> retry.byOperator() || retry.amountMinor() == closed.amountMinor());
     }
 
     /** Whether two operators have said that the refund is owed beside the other one, or beside money that has paid that. */
@@ -176,6 +186,22 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return own || (covers(only) && !isPending(only)) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
+    long shortfall(Refund refund, List<Outflow> others) {
+        if (!refund.isToldPaid()) {
+            return 0;
+        }
+        Booking booking = refund.booking();
+        long told = booking != null && booking.moved().currency().equals(captured.currency())
+                ? booking.moved().minor()
+                : refund.amountMinor();
+        List<Outflow> own = confirmedFor(refund);
+        long paid = Stream.concat(own.stream(), others.stream())
+                .distinct()
+                .mapToLong(outflow -> Math.clamp(books.counted(outflow) - debtsClosedBy(outflow, refund), 0, told))
+                .sum();
+        return Math.max(0, told - paid);
+    }
+
     private static boolean isPending(Outflow paid) {
         return paid.status().proven() == ReportedRefund.Status.PENDING;
     }
@@ -199,17 +225,21 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
     }
 
     private long debtsClosedBy(Outflow outflow) {
-        long debts = answers.stream()
+        return debtsClosedBy(outflow, null);
+    }
+
+    private long debtsClosedBy(Outflow outflow, @Nullable Refund except) {
+        Stream<Refund> answered = answers.stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
-                .distinct()
+                .distinct();
+        Stream<Refund> booked =
+                outflow.assigned() ? Stream.of(books.refund(Objects.requireNonNull(outflow.pays()))) : Stream.of();
+        return Stream.concat(answered, booked)
+                .filter(refund -> !refund.equals(except))
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        long booked = outflow.assigned()
-                ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
-                : 0;
-        return debts + booked;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

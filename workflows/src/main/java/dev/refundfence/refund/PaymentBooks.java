@@ -157,7 +157,12 @@ public final class PaymentBooks {
 
     /** The payment's refund with this row id, which must exist. */
     public Refund refund(long id) {
-        return Objects.requireNonNull(refunds.get(id), "the refund is not of this payment");
+        return Objects.requireNonNull(find(id), "the refund is not of this payment");
+    }
+
+    @Nullable
+    Refund find(long id) {
+        return refunds.get(id);
     }
 
     /** The outflows that pay this refund and count. */
@@ -321,15 +326,6 @@ public final class PaymentBooks {
         return Math.max(0, totalMinor - sends - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
     }
 
-    /** Whether a dispute was lost after the refund was accepted. */
-    public boolean hasLostDisputeSince(Refund refund) {
-        return outflows.stream()
-                .anyMatch(outflow -> outflow.kind() == Kind.DISPUTE
-                        && outflow.isConfirmed()
-                        && outflow.status().proven() != ReportedRefund.Status.PENDING
-                        && !isBefore(outflow.confirmedAt(), refund.acceptedAt()));
-    }
-
     /**
      * The outflows that must be confirmed or refuted before more money leaves. That includes a total that counts as nothing,
      * because the sends that seem to explain it may not have been carried out. It also includes a succeeded refund that may
@@ -354,12 +350,21 @@ public final class PaymentBooks {
 
     /** All that a person must decide, except refunds in review. */
     public List<Case> cases() {
-        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).cases();
+        return caseRules().cases();
     }
 
     /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
     public @Nullable CaseReason difference(Refund refund) {
-        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers).difference(refund);
+        return caseRules().difference(refund);
+    }
+
+    /** By how much the caller has heard more than the refund's confirmed outflows have paid, together with {@code others}; at least 0. */
+    public long shortfall(Refund refund, List<Outflow> others) {
+        return caseRules().shortfall(refund, others);
+    }
+
+    private CaseRules caseRules() {
+        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
     }
 
     /** Those that count and are not plain, or would cease to be if a request were refused. */

@@ -144,7 +144,7 @@ public final class SendRules {
     private static @Nullable Refused refusal(Refund refund, Payment payment) {
         PaymentBooks books = payment.books();
         // Even if the rest would cover it: a customer who waits for a refund often disputes that very amount.
-        if (books != null && books.hasLostDisputeSince(books.refund(refund.id()))) {
+        if (books != null && books.suspects(books.refund(refund.id())).hasLostDispute()) {
             return new Refused(StopReason.DISPUTE_LOST);
         }
         if (refund.lacksApproval()) {

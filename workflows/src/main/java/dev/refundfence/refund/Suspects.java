@@ -46,6 +46,15 @@ public final class Suspects {
                 .toList();
     }
 
+    /** Whether a dispute was lost after the refund was accepted. */
+    public boolean hasLostDispute() {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
+                        && outflow.isConfirmed()
+                        && outflow.status().proven() != ReportedRefund.Status.PENDING
+                        && !PaymentBooks.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
+    }
+
     /** The suspects that do not count, because operators have dismissed them against the provider's last proof. */
     public List<Outflow> dismissed() {
         return ofTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
@@ -68,12 +77,6 @@ public final class Suspects {
                 .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
                 .distinct()
                 .toList();
-    }
-
-    /** Whether any confirmed outflow pays this refund, or may have paid its debt. */
-    public boolean hasConfirmedMoney() {
-        return books.paying(refund).stream().anyMatch(Outflow::isConfirmed)
-                || !mayHavePaid().isEmpty();
     }
 
     /**

@@ -68,12 +68,14 @@ public final class LedgerGateway implements ProviderGateway {
     }
 
     @Override
-    public void requirePaymentId(String providerPaymentId) {
+    public String identifyPayment(String providerPaymentId) {
+        String debit = LedgerPayment.of(providerPaymentId).debitTx();
         // A refund of an unknown debit leaves a tombstone under its key, which would block the refund of that key.
-        if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
+        if (debit.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
                     "provider_payment_id must name a debit; this has the form of a refund's key");
         }
+        return debit;
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */

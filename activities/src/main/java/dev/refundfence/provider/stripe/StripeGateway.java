@@ -56,8 +56,9 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
-    public void requirePaymentId(String providerPaymentId) {
+    public String identifyPayment(String providerPaymentId) {
         StripeRequest.requirePaymentIntent(providerPaymentId);
+        return providerPaymentId;
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
@@ -94,7 +95,7 @@ public final class StripeGateway implements ProviderGateway {
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                requirePaymentId(order.providerPaymentId());
+                StripeRequest.requirePaymentIntent(order.providerPaymentId());
                 yield StripePayments.lookUp(order, contract.lookup().maxRequests(), wire::get);
             }
         };
@@ -102,7 +103,7 @@ public final class StripeGateway implements ProviderGateway {
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        requirePaymentId(query.providerPaymentId());
+        StripeRequest.requirePaymentIntent(query.providerPaymentId());
         return StripePayments.read(query, contract.lookup().maxRequests(), wire::get);
     }
 

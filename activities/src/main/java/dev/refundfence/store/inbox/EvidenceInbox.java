@@ -253,9 +253,9 @@ public final class EvidenceInbox {
                 outflow.set(OutflowStatus.NONE);
             }
             outflow.learn(chargeback, origin, null);
-            var saved = EvidenceRule.save(sql, null, outflow, "failed");
+            boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();
-            if (chargeback.status() == ReportedRefund.Status.FAILED && row.getScope() != null) {
+            if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
                 Disputes.doubtCallersLosses(sql, Balances.lock(sql, row.getScope(), row.getPaymentId()));
             }
             return saved;

@@ -84,7 +84,19 @@ public final class EvidenceRule {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
         outflow.learn(told, origin, refund == null ? null : refund.row);
         save(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
+        if (refund != null && origin.source().isRefutable() && told.status() == ReportedRefund.Status.FAILED) {
+            doubtBooking(refund, told.providerRefundId(), origin);
+        }
         return outflow;
+    }
+
+    /** A file may give a return an id of its own. The refund's key then says which money came back. */
+    private static void doubtBooking(LockedRefund refund, String returnId, Origin origin) {
+        String booked = refund.row.getProviderRefundId();
+        if (refund.state() == RefundState.SUCCEEDED && booked != null && !booked.equals(returnId)) {
+            var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
+            count(refund.sql, null, returned, origin, returned.outcome());
+        }
     }
 
     /** Counts what a reply or an event says about this refund, where no adapter has described the provider's refund. */

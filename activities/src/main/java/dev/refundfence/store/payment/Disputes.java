@@ -189,13 +189,15 @@ public final class Disputes {
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
         if (is(deciding(reports), dispute.status())) {
-            book(sql, payment, reports, isResult && (changed || !shown) ? latestTime(deciding(reports)) : null);
+            // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
+            boolean isNews = isResult && (changed || !shown || status == Status.WON);
+            book(sql, payment, reports, isNews ? latestTime(deciding(reports)) : null);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
             Cases.reopen(sql, payment);
         }
-        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasGivenBack(sql, payment, disputes.values()))) {
+        if (isWin || (dispute.id().startsWith(OF_CALLER) && hasProvidersResult(sql, payment, disputes.values()))) {
             doubtCallersLosses(sql, payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
@@ -205,21 +207,18 @@ public final class Disputes {
         }
     }
 
-    /** Whether the provider, one of its files or operators have said that we have won a dispute of this payment. */
-    private static boolean hasGivenBack(
+    /** Whether the provider or one of its files has reported a win or a loss for this payment. */
+    private static boolean hasProvidersResult(
             DSLContext sql, PaymentsRecord payment, Collection<Result<DisputeReportsRecord>> disputes) {
         return disputes.stream().anyMatch(reports -> standing(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
                         OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()),
-                        OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()),
-                        OUTFLOWS.HINT
-                                .eq(ReportedRefund.Status.FAILED.word())
-                                .or(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word())));
+                        OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()));
     }
 
-    /** After a win: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
+    /** After the provider's result: a loss that the caller has reported may be that very dispute. No look-up can tell, so it ends as a case. */
     public static void doubtCallersLosses(DSLContext sql, PaymentsRecord payment) {
         for (Outflow loss : Balances.books(sql, payment).outflows()) {
             if (loss.source() == Outflow.Source.CALLER && loss.counts()) {
@@ -297,6 +296,9 @@ public final class Disputes {
                 null);
         boolean changed = outflow.save();
         outflow.recount();
+        if (!ofCaller && !was.isConfirmed() && outflow.outflow().isConfirmed()) {
+            doubtCallersLosses(sql, payment);
+        }
         return changed;
     }
 

@@ -142,22 +142,30 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     /** Only money in the books can stand in for a refund that is not paid, because only its return would open the case again. */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
-        if (named == null || !CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason())) {
+        if (named == null || named.getJobId() == null) {
+            return null;
+        }
+        PaymentBooks books = situation.books();
+        PaymentBooks.Refund refund = books.refund(named.getJobId());
+        if (books.shortfall(refund, List.of()) == 0
+                && !CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason())) {
             return null;
         }
         if (situation.disputed()) {
             return DISPUTED;
         }
-        PaymentBooks books = situation.books();
         if (!books.awaited().isEmpty()) {
             return awaited(books.awaited().getLast());
         }
-        return books.suspects(books.refund(named.getJobId())).hasConfirmedMoney()
+        long missing = books.shortfall(refund, books.suspects(refund).mayHavePaid());
+        return missing == 0
                 ? null
                 : new Refused(
                         Obstacle.NOT_APPLICABLE,
-                        "the books have no confirmed money that may have paid this refund; if the customer has it, wait until the"
-                                + " provider reports it, or use confirm_outflow or record_transfer; if not, use confirm_nothing_moved");
+                        "the books have no confirmed money for "
+                                + new Money(missing, situation.payment().getCurrency())
+                                + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
+                                + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
     }
 
     // A transfer that two operators have confirmed is a fact, whatever has happened since.
