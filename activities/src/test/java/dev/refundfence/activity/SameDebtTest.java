@@ -193,6 +193,17 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void one_payout_that_closes_a_refund_and_its_retry_can_be_accepted() {
+        List<Long> jobs = List.of(failed(), failed());
+        refundInDashboard();
+        long payout = store.standing(jobs.getFirst()).suspects().getFirst().id();
+        jobs.forEach(job -> books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(payout)));
+        assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
+
+        acceptCases();
+    }
+
+    @Test
     void a_booking_of_more_than_was_paid_cannot_be_accepted() {
         long job = books.accept(3_000);
         var small = provider.make(null, 2_000);

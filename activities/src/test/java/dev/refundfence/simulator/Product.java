@@ -50,6 +50,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -82,7 +83,7 @@ class Product {
             SELECT id, operation_key, COALESCE(lease_until, next_run_at), FALSE FROM refund_jobs
             WHERE next_run_at IS NOT NULL OR lease_until IS NOT NULL
             UNION ALL SELECT id, NULL, next_look_up_at, hint IS NOT NULL AND NOT overdue FROM outflows
-            WHERE next_look_up_at IS NOT NULL ORDER BY id""";
+            WHERE next_look_up_at IS NOT NULL""";
 
     enum Acceptance {
         ACCEPTED,
@@ -120,6 +121,9 @@ class Product {
     private final FencedWrites writes;
     private final OutflowCalls outside;
     private final PaymentReader reader;
+    private List<Record> planned = List.of();
+    private long plannedAsOf = -1;
+    private long eventsAsOf = -1;
     private long lastEvent;
 
     /** {@code replyArrives} is asked after each request to the provider. It may stall the worker, or throw. */
@@ -207,7 +211,11 @@ class Product {
     /** The events since the last call that end a refund, in the order of their delivery. */
     List<Event> events() {
         List<Event> events = new ArrayList<>();
-        for (Record row : transactions.read(sql -> sql.fetch(EVENTS, lastEvent))) {
+        if (eventsAsOf == stage.transactions()) {
+            return events;
+        }
+        eventsAsOf = stage.transactions();
+        for (Record row : stage.observe(EVENTS, lastEvent)) {
             lastEvent = row.get(0, Long.class);
             Heard heard = switch (row.get(1, String.class)) {
                 case "refund.succeeded" -> Heard.SUCCEEDED;
@@ -250,7 +258,13 @@ class Product {
         List<Due> timers = new ArrayList<>();
         boolean lookUpIsDue = false;
         boolean hasHint = false;
-        for (Record row : transactions.read(sql -> sql.fetch(PLAN))) {
+        if (plannedAsOf != stage.transactions()) {
+            plannedAsOf = stage.transactions();
+            planned = stage.observe(PLAN).stream()
+                    .sorted(Comparator.comparing(row -> row.get(0, Long.class)))
+                    .toList();
+        }
+        for (Record row : planned) {
             String key = row.get(1, String.class);
             Instant at = row.get(2, Timestamp.class).toInstant();
             if (key == null) {

@@ -17,11 +17,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jooq.CloseableDSLContext;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 
 /**
@@ -40,16 +42,25 @@ final class Stage implements AutoCloseable {
     private final HikariDataSource pool;
     private final CloseableDSLContext owner;
     private final Map<ProviderContract, ProviderGateway> gateways = new HashMap<>();
+    private final CloseableDSLContext observer;
     private long transactions;
 
     Stage() {
         SchemaAccess access = store.access;
         // A story uses more statements than a worker's cache holds.
         pool = Databases.pool(
-                new DatabaseLogin(access.url() + "&prepStmtCacheSize=500", access.user(), access.password()),
+                new DatabaseLogin(
+                        access.url() + "&prepStmtCacheSize=500&prepStmtCacheSqlLimit=65536",
+                        access.user(),
+                        access.password()),
                 "simulator",
                 1);
         owner = DSL.using(access.url() + "&allowMultiQueries=true", access.migrationUser(), access.migrationPassword());
+        observer = DSL.using(
+                access.url()
+                        + "&useServerPrepStmts=true&cachePrepStmts=true&prepStmtCacheSqlLimit=4096&openTelemetry=DISABLED",
+                access.user(),
+                access.password());
     }
 
     /** Empty tables, under the application's user, whose time is what {@code clock} says. */
@@ -77,6 +88,11 @@ final class Stage implements AutoCloseable {
         };
     }
 
+    /** Reads for the simulator itself, outside the product's transactions and without its clock. */
+    List<Record> observe(String query, Object... values) {
+        return observer.fetch(query, values);
+    }
+
     /** How many have begun. */
     long transactions() {
         return transactions;
@@ -102,6 +118,7 @@ final class Stage implements AutoCloseable {
     public void close() {
         api.close();
         owner.close();
+        observer.close();
         pool.close();
         store.close();
     }

@@ -150,14 +150,16 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 || books.paying(refund).stream()
                         .anyMatch(own -> own.isConfirmed()
                                 && (isPending(own) || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt()))));
+        // Money that has closed another refund is accounted for, unless it also paid a retry of this one.
+        Refund retry = outflow.pays() == null ? null : books.find(outflow.pays());
+        boolean mayBeForAnother = booking == null
+                && books.paying(refund).isEmpty()
+                && (retry == null || closedInSpiteOf(retry).noneMatch(refund::equals));
         return overlaps
                 && answers.stream()
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
                         .filter(answer -> answer.paid() || answer.knew(outflow))
-                        .noneMatch(answer -> answer.refundId() == refund.id()
-                                || (answer.paid()
-                                        && booking == null
-                                        && books.paying(refund).isEmpty()));
+                        .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && mayBeForAnother));
     }
 
     @Nullable
@@ -194,10 +196,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         long told = booking != null && booking.moved().currency().equals(captured.currency())
                 ? booking.moved().minor()
                 : refund.amountMinor();
-        List<Outflow> own = confirmedFor(refund);
-        long paid = Stream.concat(own.stream(), others.stream())
+        long paid = Stream.concat(confirmedFor(refund).stream(), others.stream().filter(this::hasKnownAmount))
                 .distinct()
-                .mapToLong(outflow -> Math.clamp(books.counted(outflow) - debtsClosedBy(outflow, refund), 0, told))
+                .mapToLong(outflow -> Math.min(books.counted(outflow), told))
                 .sum();
         return Math.max(0, told - paid);
     }
@@ -218,28 +219,26 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** Whether it is known to be enough for all the refunds that it is said to have paid. */
     private boolean covers(Outflow outflow) {
+        return hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
+    }
+
+    private boolean hasKnownAmount(Outflow outflow) {
         Money amount = outflow.amount();
-        return amount != null
-                && amount.currency().equals(captured.currency())
-                && amount.minor() >= debtsClosedBy(outflow);
+        return amount != null && amount.currency().equals(captured.currency());
     }
 
     private long debtsClosedBy(Outflow outflow) {
-        return debtsClosedBy(outflow, null);
-    }
-
-    private long debtsClosedBy(Outflow outflow, @Nullable Refund except) {
-        Stream<Refund> answered = answers.stream()
+        long debts = answers.stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
-                .distinct();
-        Stream<Refund> booked =
-                outflow.assigned() ? Stream.of(books.refund(Objects.requireNonNull(outflow.pays()))) : Stream.of();
-        return Stream.concat(answered, booked)
-                .filter(refund -> !refund.equals(except))
+                .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
+        long booked = outflow.assigned()
+                ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
+                : 0;
+        return debts + booked;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

@@ -84,7 +84,7 @@ public final class PaymentBooks {
      * @param outside all else that counts
      * @param reported the part of {@code outside} that only reported outflows cause
      * @param irregular how many outflows may stop a send or are not proven, plus the operators' refunds that are open or paid, because those
-     *     cease to be plain when another refund fails
+     *     cease to be plain when another refund fails, plus the refunds paid another way, whose retries may be cases
      */
     public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
 
@@ -275,6 +275,7 @@ public final class PaymentBooks {
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
         long taken = taken(Outflow::counts);
         long irregular = open().filter(Refund::byOperator).count()
+                + refunds.values().stream().filter(Refund::paidAnotherWay).count()
                 + outflows.stream()
                         .filter(outflow -> outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
                         .count()
