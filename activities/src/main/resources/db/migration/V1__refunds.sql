@@ -154,8 +154,6 @@ CREATE TABLE payments (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
-    -- The part of that id which identifies the payment. The ledger's ids also name a wallet, which may be wrong.
-    provider_identity   VARCHAR(255) NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
     -- The orders of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
@@ -177,7 +175,6 @@ CREATE TABLE payments (
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
     CONSTRAINT uk_payments_one_owner UNIQUE (provider, provider_account, provider_payment_id),
-    CONSTRAINT uk_payments_one_balance UNIQUE (provider, provider_account, provider_identity),
     CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
     CONSTRAINT ck_payments_no_negative_part CHECK (reserved_minor >= 0 AND refunded_minor >= 0 AND excess_minor >= 0),
     CONSTRAINT ck_payments_not_over_refunded CHECK

@@ -132,7 +132,7 @@ class StoreConfiguration {
         return new Registrations(
                 payments,
                 accounts(providers),
-                (name, payment) -> providers.get(name).identifyPayment(payment));
+                (name, payment) -> providers.get(name).requirePaymentId(payment));
     }
 
     @Bean

@@ -32,12 +32,8 @@ public interface ProviderGateway {
     /**
      * Checks a payment id at registration, so that no payment is stored that cannot be refunded. Throws an
      * {@link IllegalArgumentException} that describes the expected format.
-     *
-     * @return the part of the id that identifies the payment; only one payment with it can be registered
      */
-    default String identifyPayment(String providerPaymentId) {
-        return providerPaymentId;
-    }
+    default void requirePaymentId(String providerPaymentId) {}
 
     /** Renders the request without secrets, to be stored before the first send. The same order must give the same text. */
     String render(CallOrder order);

@@ -172,6 +172,19 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).containsExactly("reported 3000");
     }
 
+    @Test
+    void a_chargeback_that_operators_dismissed_without_a_proof_is_still_asked_for() {
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

@@ -48,7 +48,7 @@ class OrderServiceStepsTest {
                         new Registrations(
                                 new Payments(store.transactions),
                                 StoreFixture::account,
-                                (provider, payment) -> LedgerPayment.of(payment).debitTx())));
+                                (provider, payment) -> LedgerPayment.of(payment))));
         steps = temporal.newActivityStub(RefundActivities.class);
         payments = temporal.newActivityStub(PaymentActivity.class);
     }
@@ -88,8 +88,6 @@ class OrderServiceStepsTest {
                         "payment_conflict",
                         "provider_payment_id is registered already, as payment_id paid; one payment has one balance: ask for"
                                 + " refunds of that one"));
-        assertThat(payments.register(at("elsewhere", "other-wallet/paid")).code())
-                .isEqualTo("payment_conflict");
         assertThat(payments.register(at("formless", "no-slash")).code()).isEqualTo("body_invalid");
         assertThat(payments.register(payment("other", "nobody", 5000)).code()).isEqualTo("provider_unknown");
         assertThat(payments.register(payment("wrong", "ledger", 0)).code()).isEqualTo("amount_invalid");

@@ -188,14 +188,18 @@ abstract class ReadablePayment {
     }
 
     void recordTransfer(long minor) {
+        store.decide(transferOf(minor));
+    }
+
+    Proposal transferOf(long minor) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
-        store.decide(new Proposal(
+        return new Proposal(
                 payment,
                 store.resolutions.standing(payment).version(),
                 Resolution.RECORD_TRANSFER,
                 Details.booking(null, minor),
                 new Proposal.Grounds("the bank", "sent there"),
-                "ann"));
+                "ann");
     }
 
     /** Two operators accept each open case as true. */

@@ -80,6 +80,18 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void a_transfer_is_recorded_while_the_provider_is_silent_but_not_on_an_id_that_it_denies() {
+        answer = new PaymentRead.Shown(new Money(0, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
+        books.resolutions.propose(transferOf(3_000), Resolutions.Manner.SINGLY);
+        assertThat(books.entries()).isEmpty();
+
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        books.resolutions.propose(transferOf(3_000), Resolutions.Manner.SINGLY);
+
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
+    @Test
     void already_paid_is_refused_if_its_read_shows_that_the_suspect_has_come_back() {
         long job = failed();
         refundInDashboard();

@@ -201,7 +201,11 @@ final class Operators {
         if (request == null || !request.heard.isUnpaid() || truth.currencyMisstated) {
             return false;
         }
-        desk.decide(desk.open(null), new Command(Verb.RECORD_TRANSFER, null, request.cents));
+        var record = new Command(Verb.RECORD_TRANSFER, null, request.cents);
+        // The read before it may show something new, and then the operator must look again.
+        if (!isTaken(desk.decide(desk.open(null), record))) {
+            desk.decide(desk.open(null), record);
+        }
         truth.tell(truth.pay(Way.TRANSFER, request.debt, request.cents, Status.PAID));
         return truth.fault("An operator has paid the debt of " + request.key + " by a transfer, and records that.");
     }

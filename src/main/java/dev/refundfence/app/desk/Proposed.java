@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.query.RefundDetails.Resolved;
@@ -14,10 +15,17 @@ import java.util.stream.Stream;
  *
  * @param outflow the outflow that it names, in plain words; empty if it names none
  * @param contradictsProof whether it confirms or dismisses an outflow against the provider's last proof
+ * @param mayBeCountedTwice whether it confirms a loss that the shop has reported, and that another report has put in doubt
  * @param outdated whether its facts have changed, so that its approval would be refused
  */
 record Proposed(
-        Resolved proposal, Choice choice, String effect, String outflow, boolean contradictsProof, boolean outdated) {
+        Resolved proposal,
+        Choice choice,
+        String effect,
+        String outflow,
+        boolean contradictsProof,
+        boolean mayBeCountedTwice,
+        boolean outdated) {
 
     /** {@code amount}: the refund's, as it is shown; empty for a payment. */
     static Proposed of(Resolved proposal, Standing standing, String amount, Reader reader) {
@@ -34,6 +42,9 @@ record Proposed(
                         .filter(proven -> resolution
                                 == (proven == Status.FAILED ? Resolution.CONFIRM_OUTFLOW : Resolution.DISMISS_OUTFLOW))
                         .isPresent(),
+                resolution == Resolution.CONFIRM_OUTFLOW
+                        && named.filter(outflow -> outflow.source() == Outflow.Source.CALLER && outflow.inDoubt())
+                                .isPresent(),
                 !Objects.equals(standing.proposal(), proposal.id()));
     }
 }

@@ -149,6 +149,18 @@ class DecisionPagesTest {
     }
 
     @Test
+    void the_approver_is_warned_that_the_shops_loss_may_be_the_providers() {
+        long refund = desk.failed();
+        desk.store.payments.loseDispute(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, true);
+        desk.dispute(refund, Dispute.Status.LOST);
+        String page = desk.paymentPage(refund);
+
+        ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
+
+        assertThat(bob.open(page).text()).contains("Only the shop has reported this loss");
+    }
+
+    @Test
     void two_people_dismiss_an_outflow_and_confirm_it_again() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);

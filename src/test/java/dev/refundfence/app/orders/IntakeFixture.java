@@ -103,7 +103,7 @@ final class IntakeFixture implements AutoCloseable {
         put(
                 beans,
                 Registrations.class,
-                () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::identifyPayment));
+                () -> new Registrations(payments, IntakeFixture::account, IntakeFixture::requirePaymentId));
         put(beans, RefundIntake.class, () -> new RefundIntake(transactions, name -> LedgerGateway.CONTRACT));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
@@ -144,8 +144,8 @@ final class IntakeFixture implements AutoCloseable {
         beans.registerBean(type, bean);
     }
 
-    private static String identifyPayment(String provider, String payment) {
-        return LedgerPayment.of(payment).debitTx();
+    private static void requirePaymentId(String provider, String payment) {
+        LedgerPayment.of(payment);
     }
 
     private static String account(String provider) {

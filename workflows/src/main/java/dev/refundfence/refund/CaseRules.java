@@ -126,8 +126,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return answers.stream()
                 .filter(answer -> answer.paid() && retry.acceptedAt().isBefore(answer.at()))
                 .map(answer -> books.refund(answer.refundId()))
-                .filter(closed -> closed.paidAnotherWay() && closed.id() < retry.id())
-                .filter(closed -> retry.byOperator() || retry.amountMinor() == closed.amountMinor());
+                .filter(closed -> closed.paidAnotherWay() && closed.id() != retry.id())
+                .filter(closed -> retry.byOperator()
+                        || (closed.id() < retry.id() && retry.amountMinor() == closed.amountMinor()));
     }
 
     /** Whether two operators have said that the refund is owed beside the other one, or beside money that has paid that. */
@@ -196,7 +197,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         long told = booking != null && booking.moved().currency().equals(captured.currency())
                 ? booking.moved().minor()
                 : refund.amountMinor();
-        long paid = Stream.concat(confirmedFor(refund).stream(), others.stream().filter(this::hasKnownAmount))
+        long paid = Stream.concat(
+                        confirmedFor(refund).stream(),
+                        others.stream().filter(other -> other.isConfirmed() && hasKnownAmount(other)))
                 .distinct()
                 .mapToLong(outflow -> Math.min(books.counted(outflow), told))
                 .sum();

@@ -148,7 +148,10 @@ public record Outflow(
 
     /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
     public boolean needsLookUp() {
-        return status.needsLookUp() || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof()));
+        boolean isDismissedUnproven =
+                status.overruled() && status.proven() == null && kind != Kind.UNEXPLAINED && source != Source.CALLER;
+        return status.needsLookUp()
+                || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 
     /** What a decision about it rests on. */

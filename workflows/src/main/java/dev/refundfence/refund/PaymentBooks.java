@@ -359,7 +359,7 @@ public final class PaymentBooks {
         return caseRules().difference(refund);
     }
 
-    /** By how much the caller has heard more than the refund's confirmed outflows have paid, together with {@code others}; at least 0. */
+    /** By how much the caller has heard more than the refund's confirmed outflows have paid, with the confirmed {@code others}; at least 0. */
     public long shortfall(Refund refund, List<Outflow> others) {
         return caseRules().shortfall(refund, others);
     }

@@ -68,14 +68,12 @@ public final class LedgerGateway implements ProviderGateway {
     }
 
     @Override
-    public String identifyPayment(String providerPaymentId) {
-        String debit = LedgerPayment.of(providerPaymentId).debitTx();
+    public void requirePaymentId(String providerPaymentId) {
         // A refund of an unknown debit leaves a tombstone under its key, which would block the refund of that key.
-        if (debit.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
+        if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
                     "provider_payment_id must name a debit; this has the form of a refund's key");
         }
-        return debit;
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */

@@ -56,9 +56,8 @@ public final class StripeGateway implements ProviderGateway {
     }
 
     @Override
-    public String identifyPayment(String providerPaymentId) {
+    public void requirePaymentId(String providerPaymentId) {
         StripeRequest.requirePaymentIntent(providerPaymentId);
-        return providerPaymentId;
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
@@ -95,7 +94,7 @@ public final class StripeGateway implements ProviderGateway {
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                StripeRequest.requirePaymentIntent(order.providerPaymentId());
+                requirePaymentId(order.providerPaymentId());
                 yield StripePayments.lookUp(order, contract.lookup().maxRequests(), wire::get);
             }
         };
@@ -103,7 +102,7 @@ public final class StripeGateway implements ProviderGateway {
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        StripeRequest.requirePaymentIntent(query.providerPaymentId());
+        requirePaymentId(query.providerPaymentId());
         return StripePayments.read(query, contract.lookup().maxRequests(), wire::get);
     }
 

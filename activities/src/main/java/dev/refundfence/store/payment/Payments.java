@@ -97,37 +97,28 @@ public final class Payments {
         record ProviderUnknown(String provider) implements RegisterAnswer {}
     }
 
-    /** For a provider whose whole payment id identifies the payment. */
+    /** Stores the payment, or returns what is already stored under its id. Idempotent. */
     public RegisterAnswer register(Payment payment) {
-        return register(payment, payment.at().providerPaymentId());
-    }
-
-    /**
-     * Stores the payment, or returns what is already stored under its id. Idempotent.
-     *
-     * @param identity the part of the provider's id that identifies the payment
-     */
-    RegisterAnswer register(Payment payment, String identity) {
         try {
-            return transactions.write(sql -> insert(sql, payment, identity));
+            return transactions.write(sql -> insert(sql, payment));
         } catch (DuplicateKeyException taken) {
             return find(payment.scope(), payment.paymentId())
                     .map(stored -> stored.payment().equals(payment)
                             ? new RegisterAnswer.Same(stored)
                             : new RegisterAnswer.Conflict(stored))
-                    .orElseGet(() -> new RegisterAnswer.RegisteredAs(idOf(payment, identity)));
+                    .orElseGet(() -> new RegisterAnswer.RegisteredAs(idOf(payment)));
         }
     }
 
     /** Null if the payment belongs to another caller. */
-    private @Nullable String idOf(Payment payment, String identity) {
+    private @Nullable String idOf(Payment payment) {
         return transactions
                 .read(sql -> sql.select(PAYMENTS.PAYMENT_ID)
                         .from(PAYMENTS)
                         .where(PAYMENTS.SCOPE.eq(payment.scope().value()))
                         .and(PAYMENTS.PROVIDER.eq(payment.at().provider()))
                         .and(PAYMENTS.PROVIDER_ACCOUNT.eq(payment.at().account()))
-                        .and(PAYMENTS.PROVIDER_IDENTITY.eq(identity))
+                        .and(PAYMENTS.PROVIDER_PAYMENT_ID.eq(payment.at().providerPaymentId()))
                         .fetchOptional(PAYMENTS.PAYMENT_ID))
                 .orElse(null);
     }
@@ -189,14 +180,13 @@ public final class Payments {
         });
     }
 
-    private static RegisterAnswer insert(DSLContext sql, Payment payment, String identity) {
+    private static RegisterAnswer insert(DSLContext sql, Payment payment) {
         sql.insertInto(PAYMENTS)
                 .set(PAYMENTS.SCOPE, payment.scope().value())
                 .set(PAYMENTS.PAYMENT_ID, payment.paymentId())
                 .set(PAYMENTS.PROVIDER, payment.at().provider())
                 .set(PAYMENTS.PROVIDER_ACCOUNT, payment.at().account())
                 .set(PAYMENTS.PROVIDER_PAYMENT_ID, payment.at().providerPaymentId())
-                .set(PAYMENTS.PROVIDER_IDENTITY, identity)
                 .set(PAYMENTS.CURRENCY, payment.captured().currency())
                 .set(PAYMENTS.CAPTURED_MINOR, payment.captured().minor())
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)

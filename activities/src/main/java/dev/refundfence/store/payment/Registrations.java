@@ -6,7 +6,7 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import java.util.function.BinaryOperator;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +18,22 @@ public final class Registrations {
 
     private final Payments payments;
     private final Function<String, @Nullable String> accounts;
-    private final BinaryOperator<String> identifyPayment;
+    private final BiConsumer<String, String> requirePaymentId;
 
     /**
      * Both functions take a provider's name first.
      *
      * @param accounts returns the configured account; null if the provider is not configured
-     * @param identifyPayment returns the part of a payment id that identifies the payment; throws
-     *     {@link IllegalArgumentException} if the id is not valid at that provider
+     * @param requirePaymentId throws {@link IllegalArgumentException} if the id is not a valid payment id of that
+     *     provider
      */
     public Registrations(
-            Payments payments, Function<String, @Nullable String> accounts, BinaryOperator<String> identifyPayment) {
+            Payments payments,
+            Function<String, @Nullable String> accounts,
+            BiConsumer<String, String> requirePaymentId) {
         this.payments = payments;
         this.accounts = accounts;
-        this.identifyPayment = identifyPayment;
+        this.requirePaymentId = requirePaymentId;
     }
 
     /**
@@ -49,9 +51,8 @@ public final class Registrations {
         if (configured == null) {
             return knownOr(request, new RegisterAnswer.ProviderUnknown(provider));
         }
-        String identity;
         try {
-            identity = identifyPayment.apply(provider, request.at().providerPaymentId());
+            requirePaymentId.accept(provider, request.at().providerPaymentId());
         } catch (IllegalArgumentException malformed) {
             return knownOr(
                     request,
@@ -68,7 +69,7 @@ public final class Registrations {
                             "provider_account: the only account at " + provider + " that is configured here is "
                                     + configured + "; name that one, or leave the field out"));
         }
-        RegisterAnswer answer = payments.register(payment(request, account), identity);
+        RegisterAnswer answer = payments.register(payment(request, account));
         return answer instanceof RegisterAnswer.Conflict conflict && isTheSame(request, conflict.stored())
                 ? new RegisterAnswer.Same(conflict.stored())
                 : answer;

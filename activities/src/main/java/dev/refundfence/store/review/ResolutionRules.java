@@ -5,14 +5,11 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.Outflow.Kind;
 import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.schema.tables.records.CasesRecord;
-import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Choices and decisions both come from here. */
 record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
 
-    private static final Refused DISPUTED = new Refused(
+    static final Refused DISPUTED = new Refused(
             Obstacle.PAYMENT_DISPUTED,
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
@@ -129,7 +126,9 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case PAID_ANOTHER_WAY ->
                 first(
                         () -> unpaid(situation.own(Kind.REFUND)),
-                        () -> isTransferConfirmed() ? null : first(this::otherMoney, () -> sends().beforeEnd()));
+                        () -> situation.isTransferConfirmed()
+                                ? null
+                                : first(this::otherMoney, () -> sends().beforeEnd()));
             case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
             case DISMISS_OUTFLOW -> {
                 Situation paid = situation.ofRefundPaidBy(details.outflow());
@@ -157,7 +156,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (!books.awaited().isEmpty()) {
             return awaited(books.awaited().getLast());
         }
-        long missing = books.shortfall(refund, books.suspects(refund).mayHavePaid());
+        long missing = books.shortfall(refund, books.outflows());
         return missing == 0
                 ? null
                 : new Refused(
@@ -166,70 +165,6 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                                 + new Money(missing, situation.payment().getCurrency())
                                 + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
-    }
-
-    // A transfer that two operators have confirmed is a fact, whatever has happened since.
-    private boolean isTransferConfirmed() {
-        return situation.own(Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
-    }
-
-    /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
-    @Nullable
-    PaymentQuery query(Resolution resolution) {
-        PaymentsRecord payment = situation.payment();
-        boolean restsOnOtherMoney = resolution == Resolution.ALREADY_PAID
-                || (resolution == Resolution.PAID_ANOTHER_WAY && !isTransferConfirmed());
-        return restsOnOtherMoney
-                        && contract.showsOutflows()
-                        && !situation.history().isAccountGone()
-                ? new PaymentQuery(
-                        payment.getProvider(),
-                        payment.getProviderAccount(),
-                        payment.getProviderPaymentId(),
-                        situation.ordered(),
-                        null,
-                        null)
-                : null;
-    }
-
-    /** What the answer to {@link #query} has against the resolution. The refunds and disputes that it lists are in the books already. */
-    @Nullable
-    Refused refusal(Resolution resolution, PaymentRead read) {
-        // It moves no money, and must stay possible when the provider is gone.
-        if (resolution == Resolution.ALREADY_PAID) {
-            return null;
-        }
-        String anyway = "; if you have checked it there and paid anyway, "
-                + (situation.own(Kind.TRANSFER).isEmpty()
-                        ? "use record_transfer on the payment, or on its correct registration if this one has a wrong id"
-                        : "use confirm_outflow on the transfer, and propose this again");
-        return switch (read) {
-            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent) ->
-                new Refused(
-                        Obstacle.PAYMENT_UNREAD,
-                        "the provider did not say what has left this payment (" + notSent.why() + "): try again"
-                                + anyway);
-            case PaymentRead.Shown shown
-            when !shown.captured().currency().equals(situation.payment().getCurrency()) ->
-                new Refused(
-                        Obstacle.PAYMENT_UNREAD,
-                        "the provider took this payment in " + shown.captured().currency()
-                                + ", so its refunds cannot be compared" + anyway);
-            case PaymentRead.Shown shown
-            when shown.captured().minor() < situation.payment().getCapturedMinor() ->
-                new Refused(
-                        Obstacle.PAYMENT_UNREAD,
-                        "the provider shows only " + shown.captured() + " as captured under this payment's id"
-                                + anyway);
-            case PaymentRead.Shown shown when shown.disputeOpen() -> DISPUTED;
-            case PaymentRead.Shown shown ->
-                shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                        ? null
-                        : new Refused(
-                                Obstacle.PAYMENT_UNREAD,
-                                "the provider has refunded more of this payment than its list explains: try again"
-                                        + anyway);
-        };
     }
 
     @SafeVarargs

@@ -241,14 +241,15 @@ public final class Resolutions {
                     Obstacle.NOT_IN_BULK, resolution.word() + " rests on one refund's own facts: decide it by itself");
         }
         Refused refused = rules.refusal(resolution, details);
-        PaymentQuery query = refused == null ? rules.query(resolution) : null;
+        var reads = new ReadRules(situation, rules.contract());
+        PaymentQuery query = refused == null ? reads.query(resolution) : null;
         if (query == null) {
             return refused;
         }
         if (read == null) {
             throw new ReadNeededException(query);
         }
-        return rules.refusal(resolution, read);
+        return reads.refusal(resolution, read);
     }
 
     /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */

@@ -108,6 +108,11 @@ record Situation(
         return Jobs.amount(row());
     }
 
+    /** Whether two operators have confirmed a transfer for the refund. That is a fact, whatever has happened since. */
+    boolean isTransferConfirmed() {
+        return own(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+    }
+
     /** The outflows of this kind that count for the refund. */
     List<Outflow> own(Outflow.Kind kind) {
         return books.paying(refund()).stream()

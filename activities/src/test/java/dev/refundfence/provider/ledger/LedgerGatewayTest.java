@@ -65,18 +65,13 @@ class LedgerGatewayTest {
         assertThat(gateway(UNREACHABLE).render(order(null))).isEqualTo(REQUEST);
     }
 
-    @Test
-    void a_payment_is_its_debit_whatever_wallet_it_names() {
-        assertThat(gateway(UNREACHABLE).identifyPayment("wallet-1/debit-1")).isEqualTo("debit-1");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", "debit-1", "/debit-1", "wallet-1/", "a/b/c", "wallet 1/debit-1"})
     void a_payment_that_names_no_wallet_and_debit_is_neither_registered_nor_rendered(String paymentId) {
         CallOrder order = new CallOrder(
                 LedgerOrders.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
-        assertThatThrownBy(() -> gateway(UNREACHABLE).identifyPayment(paymentId))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(paymentId))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> gateway(UNREACHABLE).render(order))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -61,7 +61,7 @@ class StripeGatewayTest {
     @ValueSource(strings = {"", "pi_", "ch_1", "py_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
     void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> gateway(UNREACHABLE).identifyPayment(payment));
+                .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway(UNREACHABLE).render(order(payment, new Money(1, "EUR"), null)))
                 .withMessageContaining("provider_payment_id");

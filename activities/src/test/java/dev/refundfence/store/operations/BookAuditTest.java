@@ -145,7 +145,7 @@ class BookAuditTest {
     }
 
     private static RegisterAnswer register(String id, String currency) {
-        return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> payment)
+        return new Registrations(store.payments, StoreFixture::account, (provider, payment) -> {})
                 .register(new PaymentRequest(
                         StoreFixture.SHOP,
                         id,

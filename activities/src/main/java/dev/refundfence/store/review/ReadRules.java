@@ -1,0 +1,98 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.Outflow.Kind;
+import dev.refundfence.refund.PaymentQuery;
+import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import org.jspecify.annotations.Nullable;
+
+/** Says before which resolutions the provider is asked about the payment, and what its answer has against them. */
+record ReadRules(Situation situation, ProviderContract contract) {
+
+    // Money on a wrong registration would stop no refund of the right one, and the provider's reports would never reach
+    // it.
+    private static final Refused WRONG_ID = new Refused(
+            Obstacle.PAYMENT_UNREAD,
+            "the provider shows nothing as captured under this payment's provider_payment_id: have the shop register the payment"
+                    + " with its correct id, and refund it or record the transfer there");
+
+    /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
+    @Nullable
+    PaymentQuery query(Resolution resolution) {
+        PaymentsRecord payment = situation.payment();
+        return needsRead(resolution) && contract.showsOutflows()
+                ? new PaymentQuery(
+                        payment.getProvider(),
+                        payment.getProviderAccount(),
+                        payment.getProviderPaymentId(),
+                        situation.job() == null ? new Money(0, payment.getCurrency()) : situation.ordered(),
+                        null,
+                        null)
+                : null;
+    }
+
+    private boolean needsRead(Resolution resolution) {
+        if (resolution == Resolution.RECORD_TRANSFER) {
+            // A proven outflow has shown that the provider knows the payment under this id.
+            return situation.books().outflows().stream()
+                    .noneMatch(outflow -> outflow.kind() == Kind.REFUND
+                            && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
+        }
+        boolean restsOnOtherMoney = resolution == Resolution.ALREADY_PAID
+                || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed());
+        return restsOnOtherMoney && !situation.history().isAccountGone();
+    }
+
+    /** What the answer to {@link #query} has against the resolution. The refunds and disputes that it lists are in the books already. */
+    @Nullable
+    Refused refusal(Resolution resolution, PaymentRead read) {
+        // It moves no money, and must stay possible when the provider is gone.
+        if (resolution == Resolution.ALREADY_PAID) {
+            return null;
+        }
+        if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
+            return WRONG_ID;
+        }
+        // The transfer has been made, so it must count even if the provider is silent.
+        if (resolution == Resolution.RECORD_TRANSFER) {
+            return null;
+        }
+        String anyway = "; if you have checked it there and paid anyway, "
+                + (situation.own(Kind.TRANSFER).isEmpty()
+                        ? "use record_transfer on the payment"
+                        : "use confirm_outflow on the transfer, and propose this again");
+        return switch (read) {
+            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent) ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider did not say what has left this payment (" + notSent.why() + "): try again"
+                                + anyway);
+            case PaymentRead.Shown shown
+            when !shown.captured().currency().equals(situation.payment().getCurrency()) ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider took this payment in " + shown.captured().currency()
+                                + ", so its refunds cannot be compared" + anyway);
+            case PaymentRead.Shown shown
+            when shown.captured().minor() < situation.payment().getCapturedMinor() ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        "the provider shows only " + shown.captured() + " as captured under this payment's id"
+                                + anyway);
+            case PaymentRead.Shown shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
+            case PaymentRead.Shown shown ->
+                shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                        ? null
+                        : new Refused(
+                                Obstacle.PAYMENT_UNREAD,
+                                "the provider has refunded more of this payment than its list explains: try again"
+                                        + anyway);
+        };
+    }
+}
