@@ -8,6 +8,7 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.util.List;
@@ -172,10 +173,15 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).containsExactly("reported 3000");
     }
 
-    @Test
-    void a_chargeback_that_operators_dismissed_without_a_proof_is_still_asked_for() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_chargeback_that_operators_dismissed_without_a_proof_is_still_asked_for(boolean afterAWin) {
+        if (afterAWin) {
+            report(Dispute.Status.LOST, 0);
+            report(Dispute.Status.WON, 1);
+        }
         books.inbox.storeChargeback(
-                books.source(),
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
 

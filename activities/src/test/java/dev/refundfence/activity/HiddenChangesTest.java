@@ -40,6 +40,20 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
+    void the_read_that_a_dismissed_total_stood_for_is_still_made() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        hint(0);
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.UNEXPLAINED);
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
     void a_list_shows_each_time_that_a_refund_is_pending_again() {
         turn(books.accept(3_000));
 

@@ -64,6 +64,18 @@ class TooSmallPayoutTest extends ReadablePayment {
         assertThat(books.cases()).contains("not_paid_after_all");
     }
 
+    @Test
+    void the_accepted_shortfall_opens_again_when_the_rest_that_operators_booked_is_smaller() {
+        long other = books.accept(1_000);
+        assertThat(turn(other)).isEqualTo("manual_review");
+        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 100).id, null));
+        acceptCases();
+
+        books.lookUp();
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
     private void sendAsAlsoOwed(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);

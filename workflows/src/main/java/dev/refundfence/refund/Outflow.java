@@ -148,8 +148,7 @@ public record Outflow(
 
     /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
     public boolean needsLookUp() {
-        boolean isDismissedUnproven =
-                status.overruled() && status.proven() == null && kind != Kind.UNEXPLAINED && source != Source.CALLER;
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
         return status.needsLookUp()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }

@@ -219,7 +219,9 @@ public record OutflowStatus(
 
     /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
     public OutflowStatus overruledAs(State decided) {
-        return new OutflowStatus(decided, proven, true, null);
+        // A hint has made it count again, so the failure that was proven before is not the provider's last word.
+        boolean isOutdated = state == State.REPORTED && proven == Status.FAILED;
+        return new OutflowStatus(decided, isOutdated ? null : proven, true, null);
     }
 
     /** After operators have closed a refund with it. An id that the provider has not confirmed is in doubt. */

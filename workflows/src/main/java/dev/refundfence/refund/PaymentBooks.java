@@ -368,9 +368,11 @@ public final class PaymentBooks {
         return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
     }
 
-    /** Those that count and are not plain, or would cease to be if a request were refused. */
+    /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */
     Stream<Outflow> unusual() {
-        return outflows.stream().filter(outflow -> outflow.counts() && (!isPlain(outflow) || isByOperator(outflow)));
+        return outflows.stream()
+                .filter(outflow ->
+                        outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
     Stream<Outflow> irregular() {

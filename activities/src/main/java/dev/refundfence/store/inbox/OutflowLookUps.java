@@ -318,7 +318,8 @@ public final class OutflowLookUps {
         boolean staysOrphan = outflow.row().getScope() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered
-                && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
+                && (outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
+                        || !outflow.outflow().counts())
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
                 pointless || staysOrphan || givenUp

@@ -51,7 +51,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
 
     /** What the answer to {@link #query} has against the resolution. The refunds and disputes that it lists are in the books already. */
     @Nullable
-    Refused refusal(Resolution resolution, PaymentRead read) {
+    Refused refusal(Resolution resolution, PaymentRead read, boolean isApproval) {
         // It moves no money, and must stay possible when the provider is gone.
         if (resolution == Resolution.ALREADY_PAID) {
             return null;
@@ -59,9 +59,16 @@ record ReadRules(Situation situation, ProviderContract contract) {
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
             return WRONG_ID;
         }
-        // The transfer has been made, so it must count even if the provider is silent.
+        // The transfer has been made, so it counts at once. Its case stays open until the id is known to be right.
         if (resolution == Resolution.RECORD_TRANSFER) {
-            return null;
+            return isApproval && read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent)
+                    ? new Refused(
+                            Obstacle.PAYMENT_UNREAD,
+                            "the provider did not show a payment under this id (" + notSent.why()
+                                    + "): try again. If you have"
+                                    + " checked the id there, use confirm_outflow on the transfer; if it is wrong, record the transfer on the"
+                                    + " correct registration, and dismiss it here")
+                    : null;
         }
         String anyway = "; if you have checked it there and paid anyway, "
                 + (situation.own(Kind.TRANSFER).isEmpty()

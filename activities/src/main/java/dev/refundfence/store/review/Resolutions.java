@@ -110,7 +110,7 @@ public final class Resolutions {
                 return TransactionResult.rollBack(repeated(same));
             }
             Refused refused = situation.version().equals(proposal.seen())
-                    ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read())
+                    ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read(), false)
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
         });
@@ -176,7 +176,7 @@ public final class Resolutions {
                 row.update();
                 return TransactionResult.commit(CHANGED);
             }
-            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read());
+            Refused refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
             if (refused != null) {
                 return refuse(refused);
             }
@@ -228,7 +228,12 @@ public final class Resolutions {
     }
 
     private @Nullable Refused refusal(
-            Situation situation, Resolution resolution, Details details, Manner manner, @Nullable PaymentRead read) {
+            Situation situation,
+            Resolution resolution,
+            Details details,
+            Manner manner,
+            @Nullable PaymentRead read,
+            boolean isApproval) {
         ResolutionRules rules = rules(situation);
         if (rules == null) {
             return new Refused(
@@ -249,7 +254,7 @@ public final class Resolutions {
         if (read == null) {
             throw new ReadNeededException(query);
         }
-        return reads.refusal(resolution, read);
+        return reads.refusal(resolution, read, isApproval);
     }
 
     /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */
