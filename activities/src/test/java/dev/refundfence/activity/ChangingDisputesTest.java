@@ -191,6 +191,19 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).containsExactly("confirmed 3000");
     }
 
+    @Test
+    void a_repeat_of_the_old_win_does_not_reverse_a_second_chargeback() {
+        report(Dispute.Status.LOST, 0);
+        report(Dispute.Status.WON, 1);
+        books.inbox.storeChargeback(
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+
+        report(Dispute.Status.WON, 1);
+
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

@@ -219,9 +219,12 @@ public record OutflowStatus(
 
     /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
     public OutflowStatus overruledAs(State decided) {
-        // A hint has made it count again, so the failure that was proven before is not the provider's last word.
-        boolean isOutdated = state == State.REPORTED && proven == Status.FAILED;
-        return new OutflowStatus(decided, isOutdated ? null : proven, true, null);
+        return new OutflowStatus(decided, lastWord(), true, null);
+    }
+
+    /** A proven failure is outdated by a hint that has made the outflow count again, or that has become a case. */
+    private @Nullable Status lastWord() {
+        return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
     /** After operators have closed a refund with it. An id that the provider has not confirmed is in doubt. */
@@ -232,7 +235,7 @@ public record OutflowStatus(
         boolean mayHaveFailed = doubt != null && doubt.says() == Status.FAILED;
         return new OutflowStatus(
                 State.CONFIRMED,
-                proven,
+                lastWord(),
                 true,
                 mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, null, false));
     }

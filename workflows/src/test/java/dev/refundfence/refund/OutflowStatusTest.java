@@ -55,6 +55,17 @@ class OutflowStatusTest {
     private static final OutflowStatus IN_A_WEBHOOK = NONE.hinted(SUCCEEDED, false, true, START);
 
     @Test
+    void a_second_failure_beats_operators_who_booked_a_refund_that_was_reported_as_executed_again() {
+        OutflowStatus booked = OutflowStatus.NONE
+                .proven(Status.FAILED, true, false, START)
+                .hinted(Status.SUCCEEDED, false, false, START)
+                .booked(START);
+
+        assertThat(booked.shown(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
+                .isEqualTo(Outflow.State.REVERSED);
+    }
+
+    @Test
     void no_hint_and_no_silence_stops_an_outflow_from_counting_or_confirms_it() {
         Set<OutflowStatus> all = reachable();
 

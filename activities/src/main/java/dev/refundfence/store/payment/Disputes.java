@@ -45,11 +45,11 @@ public final class Disputes {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute, false));
         } catch (DuplicateKeyException duplicate) {
-            return dispute.status() != Status.OPEN && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
+            return dispute.status() == Status.LOST && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
         }
     }
 
-    /** A read may have shown this result before its event came. Only the event's date tells that it is newer than the operators' decision. */
+    /** A read may have shown this loss before its event came. Only the event's date tells that it is newer than the operators' dismissal. */
     private static boolean bookOvertaken(DSLContext sql, Payment.At at, Dispute result) {
         PaymentsRecord payment = lock(sql, at);
         List<DisputeReportsRecord> reports =
