@@ -54,6 +54,21 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
+    void a_refund_that_is_booked_with_more_than_its_order_is_a_suspect_of_another_refunds_retry() {
+        failed();
+        long job = books.accept(2_000);
+        var forBoth = provider.make(null, 5_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(forBoth.id, 5_000L));
+        books.lookUp();
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
     void a_list_shows_each_time_that_a_refund_is_pending_again() {
         turn(books.accept(3_000));
 

@@ -33,18 +33,22 @@ record Proposed(
         Optional<PaymentBooks.Entry> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
+        boolean isShopsLossInDoubt = named.filter(
+                        outflow -> outflow.source() == Outflow.Source.CALLER && outflow.inDoubt())
+                .isPresent();
         return new Proposed(
                 proposal,
                 Choice.of(resolution, amount, true),
                 Words.effect(proposal.effect(), reader),
                 named.map(outflow -> Words.outflow(outflow, reader)).orElse(""),
-                named.map(PaymentBooks.Entry::proven)
-                        .filter(proven -> resolution
-                                == (proven == Status.FAILED ? Resolution.CONFIRM_OUTFLOW : Resolution.DISMISS_OUTFLOW))
-                        .isPresent(),
-                resolution == Resolution.CONFIRM_OUTFLOW
-                        && named.filter(outflow -> outflow.source() == Outflow.Source.CALLER && outflow.inDoubt())
+                !isShopsLossInDoubt
+                        && named.map(PaymentBooks.Entry::proven)
+                                .filter(proven -> resolution
+                                        == (proven == Status.FAILED
+                                                ? Resolution.CONFIRM_OUTFLOW
+                                                : Resolution.DISMISS_OUTFLOW))
                                 .isPresent(),
+                isShopsLossInDoubt && resolution == Resolution.CONFIRM_OUTFLOW,
                 !Objects.equals(standing.proposal(), proposal.id()));
     }
 }

@@ -180,7 +180,7 @@ public final class PaymentBooks {
         return refund == null ? captured.minor() : refund.amountMinor();
     }
 
-    /** Whether it is the only outflow of a refund that we sent, and whose caller never heard that it failed. */
+    /** Whether it is the only outflow of a refund that we sent, is no more than its order, and its caller never heard that it failed. */
     private boolean isPlain(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
@@ -188,6 +188,7 @@ public final class PaymentBooks {
                 && !outflow.assigned()
                 && (refund.sent() || refund.state() == RefundState.SUCCEEDED)
                 && !refund.endedUnpaid()
+                && counted(outflow) <= refund.amountMinor()
                 && !isBookedButPending(outflow)
                 && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
