@@ -201,7 +201,18 @@ class ChangingDisputesTest extends ReadablePayment {
 
         report(Dispute.Status.WON, 1);
 
-        assertThat(books.entries()).containsExactly("reported 3000");
+        assertThat(books.entries()).contains("reported 3000");
+    }
+
+    @Test
+    void a_late_win_is_followed_by_a_read_that_finds_the_second_loss() {
+        report(Dispute.Status.LOST, 0);
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        report(Dispute.Status.WON, 1);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
 
     private void report(Dispute.Status status, int second) {

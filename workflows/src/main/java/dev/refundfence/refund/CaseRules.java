@@ -99,7 +99,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 : Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)));
     }
 
-    /** The money of a refund that has ended unpaid can be confirmed late, when another request for its debt has been paid. What exceeds an order may be for any debt. */
+    /** The money of a refund that has ended unpaid can be confirmed late, when another request for its debt has been paid. Money that we did not send may be for any debt. */
     private List<Refund> mayShareADebtWith(Outflow outflow) {
         Long pays = outflow.pays();
         if (pays == null) {
@@ -110,16 +110,17 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         if (own == null) {
             return List.of();
         }
-        Stream<Refund> others =
-                !own.endedUnpaid() && outflow.kind() != Kind.TRANSFER && books.counted(outflow) <= own.amountMinor()
-                        ? closedInSpiteOf(own)
-                        : refunds.stream()
-                                .filter(other -> books.mayRepeat(own, other)
-                                        || other.endedUnpaid()
-                                        || (other.booking() != null
-                                                && outflow.leftBefore(
-                                                        other.booking().at())));
-        return others.filter(other -> other.id() != own.id() && !isAlsoOwed(own, other) && !isAlsoOwed(other, own))
+        Stream<Refund> others = own.explains(outflow, books.counted(outflow))
+                ? closedInSpiteOf(own)
+                : refunds.stream()
+                        .filter(other -> books.mayRepeat(own, other)
+                                || other.endedUnpaid()
+                                || (other.booking() != null
+                                        && outflow.leftBefore(other.booking().at())));
+        // "Both are owed" was said of the two orders.
+        boolean exceedsOrder = books.counted(outflow) > own.amountMinor();
+        return others.filter(other -> other.id() != own.id())
+                .filter(other -> exceedsOrder || (!isAlsoOwed(own, other) && !isAlsoOwed(other, own)))
                 .toList();
     }
 

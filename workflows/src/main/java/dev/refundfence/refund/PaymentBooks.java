@@ -4,13 +4,11 @@ import dev.refundfence.refund.Outflow.Kind;
 import dev.refundfence.refund.Outflow.State;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +46,15 @@ public final class PaymentBooks {
         /** Whether its caller last heard that the customer has the money. */
         public boolean isToldPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
+        }
+
+        /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
+        boolean explains(Outflow outflow, long countedMinor) {
+            return sent
+                    && !endedUnpaid
+                    && outflow.kind() == Kind.REFUND
+                    && !outflow.assigned()
+                    && countedMinor == amountMinor;
         }
 
         /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
@@ -180,15 +187,11 @@ public final class PaymentBooks {
         return refund == null ? captured.minor() : refund.amountMinor();
     }
 
-    /** Whether it is the only outflow of a refund that we sent, is no more than its order, and its caller never heard that it failed. */
+    /** Whether it is the only outflow of its refund, and nobody has a reason to pay that debt again. */
     private boolean isPlain(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
-                && outflow.kind() == Kind.REFUND
-                && !outflow.assigned()
-                && (refund.sent() || refund.state() == RefundState.SUCCEEDED)
-                && !refund.endedUnpaid()
-                && counted(outflow) <= refund.amountMinor()
+                && refund.explains(outflow, counted(outflow))
                 && !isBookedButPending(outflow)
                 && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
@@ -205,16 +208,6 @@ public final class PaymentBooks {
                 && (deferredAt != null
                         || refunds.values().stream()
                                 .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
-    }
-
-    /** When this refund's debt may first have been asked for. */
-    Instant firstAsked(Refund refund) {
-        return Stream.concat(
-                        Stream.ofNullable(deferredAt),
-                        refunds.values().stream()
-                                .filter(other -> other.mayBeAskedAgain() || other.refused())
-                                .map(Refund::acceptedAt))
-                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /**
@@ -347,7 +340,7 @@ public final class PaymentBooks {
         List<Answer> owed = answers.stream()
                 .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
                 .toList();
-        return new Suspects(this, List.copyOf(refunds.values()), refund, owed);
+        return new Suspects(this, List.copyOf(refunds.values()), refund, owed, deferredAt);
     }
 
     /** All that a person must decide, except refunds in review. */

@@ -3,9 +3,12 @@ package dev.refundfence.refund;
 import dev.refundfence.refund.PaymentBooks.Answer;
 import dev.refundfence.refund.PaymentBooks.Refund;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/outflows.md). Pure and immutable. */
 public final class Suspects {
@@ -14,13 +17,15 @@ public final class Suspects {
     private final List<Refund> refunds;
     private final Refund refund;
     private final List<Answer> owed;
+    private final @Nullable Instant deferredAt;
 
     /** {@code owed}: this refund's answers "both are owed". */
-    Suspects(PaymentBooks books, List<Refund> refunds, Refund refund, List<Answer> owed) {
+    Suspects(PaymentBooks books, List<Refund> refunds, Refund refund, List<Answer> owed, @Nullable Instant deferredAt) {
         this.books = books;
         this.refunds = refunds;
         this.refund = refund;
         this.owed = owed;
+        this.deferredAt = deferredAt;
     }
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
@@ -28,13 +33,23 @@ public final class Suspects {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
         boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
         // A refusal at acceptance is often caused by money that was known by then.
-        Instant firstAsked = books.firstAsked(refund);
+        Instant firstAsked = firstAsked();
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
                         || books.isBookedButPending(outflow)
                         || books.counted(outflow) == refund.amountMinor()
                         || !outflow.learntAt().isBefore(firstAsked))
                 .toList();
+    }
+
+    /** When this refund's debt may first have been asked for. */
+    private Instant firstAsked() {
+        return Stream.concat(
+                        Stream.ofNullable(deferredAt),
+                        refunds.stream()
+                                .filter(other -> other.mayBeAskedAgain() || other.refused())
+                                .map(Refund::acceptedAt))
+                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** The outflows that may have paid the debt of a refund that the provider has not paid. */

@@ -81,7 +81,10 @@ public final class Transitions {
         RefundJobsRecord row = refund.row;
         boolean done = switch (money) {
             case NONE, RESERVE -> true;
-            case BOOK -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
+            case BOOK ->
+                !refund.hasOutflows()
+                        && row.getFirstSentAt() != null
+                        && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
             case RELEASE -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, 0);
             case RECOUNT -> false;
         };

@@ -188,10 +188,11 @@ public final class Disputes {
             flag(sql, payment, disputes.values(), isResult);
         }
         // The others are booked already, and booking them again would hold the lock longer with each dispute.
+        boolean moved = false;
         if (is(deciding(reports), dispute.status())) {
             // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
             boolean isNews = isResult && (changed || !shown || status == Status.WON);
-            book(sql, payment, reports, isNews ? latestTime(deciding(reports)) : null);
+            moved = book(sql, payment, reports, isNews ? latestTime(deciding(reports)) : null);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
@@ -202,7 +203,9 @@ public final class Disputes {
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
         boolean overturns = changed && !earlier.isEmpty() && !is(deciding(earlier), Status.OPEN);
-        if (status == dispute.status() ? overturns && (shown || status != Status.WON) : isResult) {
+        // A late event of a win may be older than a second chargeback that a file has shown.
+        boolean freesMoney = moved && !shown && status == Status.WON;
+        if (status == dispute.status() ? overturns || freesMoney : isResult) {
             Outflows.readAgain(sql, payment);
         }
     }
@@ -238,6 +241,10 @@ public final class Disputes {
             PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
             flag(sql, payment, disputes, false);
             disputes.forEach(reports -> book(sql, payment, reports, null));
+            // As above, only a read can tell whether a win is the last word.
+            if (disputes.stream().anyMatch(reports -> find(reports, Status.WON) != null)) {
+                Outflows.readAgain(sql, payment);
+            }
         }
         return !disputes.isEmpty();
     }
