@@ -63,9 +63,29 @@ class ChargebackStatementTest {
         assertThat(outflow()).isEqualTo("reported 4700 due");
         report(Dispute.Status.WON, WHOLE);
         assertThat(differences(file)).isEmpty();
-        assertThat(differences(bring(chargeback(1)))).isEmpty();
         assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
+    }
+
+    @Test
+    void second_chargeback_counts_although_the_file_with_the_first_is_missing() throws SQLException {
+        register(false);
+        bring(row("txn_back", "dispute_reversal", "du_", "47.00"));
+        report(Dispute.Status.WON, WHOLE);
+
+        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+    }
+
+    @Test
+    void second_chargeback_stays_open_if_operators_then_dismiss_the_first() throws SQLException {
+        register(false);
+        bring(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
+        long file = bring(chargeback(2));
+
+        dismiss();
+
+        assertThat(differences(file)).containsExactly("chargeback open");
     }
 
     @Test
@@ -87,11 +107,7 @@ class ChargebackStatementTest {
         register(false);
         long file = bring(chargeback(1));
 
-        fixture.sql
-                .sql("UPDATE outflows SET state = 'reversed', overruled = TRUE, hint = NULL, hinted_at = NULL,"
-                        + " next_look_up_at = NULL, reversed_at = UTC_TIMESTAMP(6) WHERE reference = ?")
-                .param("du_" + name)
-                .update();
+        dismiss();
         bring(chargeback(1) + "\n");
 
         assertThat(differences(file)).isEmpty();
@@ -118,6 +134,14 @@ class ChargebackStatementTest {
                 .containsExactly("not_in_books open");
         assertThat(differences(bring(row("txn_out", "refund", "re_", "-47.00"))))
                 .containsExactly("not_booked_yet open");
+    }
+
+    private void dismiss() {
+        fixture.sql
+                .sql("UPDATE outflows SET state = 'reversed', overruled = TRUE, hint = NULL, hinted_at = NULL,"
+                        + " next_look_up_at = NULL, reversed_at = UTC_TIMESTAMP(6) WHERE reference = ?")
+                .param("du_" + name)
+                .update();
     }
 
     private void register(boolean refunded) throws SQLException {

@@ -5,6 +5,7 @@ import dev.refundfence.refund.PaymentBooks.Answer;
 import dev.refundfence.refund.PaymentBooks.Booking;
 import dev.refundfence.refund.PaymentBooks.Case;
 import dev.refundfence.refund.PaymentBooks.Refund;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,13 +80,20 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
     private Optional<Case> overlap(Outflow outflow) {
-        for (Refund refund : mayShareADebtWith(outflow).reversed()) {
-            boolean paid = refund.isToldPaid()
-                    || (refund.state().isClosed() && !confirmedFor(refund).isEmpty());
-            if (paid && !outflow.learntAt().isBefore(refund.acceptedAt()) && hasOvertaken(outflow, refund)) {
-                return Optional.of(new Case(
-                        CaseReason.PAID_TWICE, refund.id(), outflow.id(), refund.amountMinor(), money(refund)));
-            }
+        List<Refund> overtaken = Stream.concat(
+                        mayShareADebtWith(outflow).stream()
+                                .filter(refund -> !outflow.learntAt().isBefore(refund.acceptedAt())),
+                        refunds.stream().filter(refund -> wasPaidInSpiteOf(outflow, refund)))
+                .filter(refund -> refund.isToldPaid()
+                        || (refund.state().isClosed() && !confirmedFor(refund).isEmpty()))
+                .filter(refund -> hasOvertaken(outflow, refund))
+                .sorted(Comparator.comparing(CaseRules::lastKnownTime).thenComparingLong(Refund::id))
+                .toList();
+        if (!overtaken.isEmpty()) {
+            // What operators accept for some refunds says nothing about one that is paid later.
+            Refund last = overtaken.getLast();
+            String facts = overtaken.stream().map(Refund::id).toList() + " " + money(last);
+            return Optional.of(new Case(CaseReason.PAID_TWICE, last.id(), outflow.id(), last.amountMinor(), facts));
         }
         if (outflow.pays() != null) {
             return Optional.empty();
@@ -97,6 +105,24 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return !hasTransfer
                 ? Optional.empty()
                 : Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)));
+    }
+
+    private static Instant lastKnownTime(Refund refund) {
+        return refund.booking() == null ? refund.acceptedAt() : refund.booking().at();
+    }
+
+    /** Whether the outflow was known in time to stop the refund's send, and somebody has paid that refund by hand. */
+    private boolean wasPaidInSpiteOf(Outflow outflow, Refund refund) {
+        return outflow.learntAt().isBefore(refund.acceptedAt())
+                && !Objects.equals(outflow.pays(), refund.id())
+                && books.paying(refund).stream().anyMatch(own -> own.isConfirmed() && isMadeByHand(own))
+                && books.suspects(refund).ofSend().contains(outflow);
+    }
+
+    /** Whether it is a provider's refund that pays one of ours, but is not what we sent. */
+    private boolean isMadeByHand(Outflow outflow) {
+        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
+        return own != null && outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow));
     }
 
     /** The money of a refund that has ended unpaid can be confirmed late, when another request for its debt has been paid. Money that we did not send may be for any debt. */
@@ -115,8 +141,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 : refunds.stream()
                         .filter(other -> books.mayRepeat(own, other)
                                 || other.endedUnpaid()
-                                || (other.booking() != null
-                                        && outflow.leftBefore(other.booking().at())));
+                                || leftBeforeArrival(outflow, other));
         // "Both are owed" was said of the two orders.
         boolean exceedsOrder = books.counted(outflow) > own.amountMinor();
         return others.filter(other -> other.id() != own.id())
@@ -150,10 +175,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 || outflow.kind() == Kind.TRANSFER
                 || booking == null
                 || outflow.pays() != null
-                || outflow.leftBefore(booking.at())
-                || books.paying(refund).stream()
-                        .anyMatch(own -> own.isConfirmed()
-                                && (isPending(own) || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt()))));
+                || leftBeforeArrival(outflow, refund);
         // Money that has closed another refund is accounted for, unless it also paid a retry of this one.
         Refund retry = outflow.pays() == null ? null : books.find(outflow.pays());
         boolean mayBeForAnother = booking == null
@@ -164,6 +186,17 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
                         .filter(answer -> answer.paid() || answer.knew(outflow))
                         .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && mayBeForAnother));
+    }
+
+    /** Whether the outflow left before the customer had the money of that succeeded refund. */
+    private boolean leftBeforeArrival(Outflow outflow, Refund refund) {
+        Booking booking = refund.booking();
+        return booking != null
+                && (outflow.leftBefore(booking.at())
+                        || books.paying(refund).stream()
+                                .anyMatch(own -> own.isConfirmed()
+                                        && (isPending(own)
+                                                || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt())))));
     }
 
     @Nullable
@@ -241,7 +274,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        long booked = outflow.assigned()
+        long booked = books.isBooked(outflow) && isMadeByHand(outflow)
                 ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
                 : 0;
         return debts + booked;

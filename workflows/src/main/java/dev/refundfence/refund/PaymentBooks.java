@@ -50,11 +50,11 @@ public final class PaymentBooks {
 
         /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
         boolean explains(Outflow outflow, long countedMinor) {
-            return sent
-                    && !endedUnpaid
-                    && outflow.kind() == Kind.REFUND
-                    && !outflow.assigned()
-                    && countedMinor == amountMinor;
+            return !endedUnpaid && wasSentAs(outflow, countedMinor);
+        }
+
+        boolean wasSentAs(Outflow outflow, long countedMinor) {
+            return sent && outflow.kind() == Kind.REFUND && !outflow.assigned() && countedMinor == amountMinor;
         }
 
         /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */

@@ -231,14 +231,14 @@ public final class OutflowLookUps {
         });
     }
 
-    /** A refund made outside may replace another that has come back unreported, which the provider's total hides. */
+    /** A refund made outside may replace another that has come back. If only one of the two is reported, the provider's total hides the other. */
     private static void lookForHiddenReturn(DSLContext sql, OutflowsRecord outside, ProviderContract contract) {
         PaymentsRecord payment = Balances.lock(sql, outside.getScope(), outside.getPaymentId());
         if (contract.terms().readsPayment()
                 && Balances.books(sql, payment).outflows().stream()
-                        .anyMatch(other -> other.kind() == Outflow.Kind.REFUND
-                                && other.isConfirmed()
-                                && other.id() != outside.getId())) {
+                        .anyMatch(other -> other.id() == outside.getId()
+                                ? !other.counts()
+                                : other.kind() == Outflow.Kind.REFUND && other.isConfirmed())) {
             Outflows.readAgain(sql, payment);
         }
     }

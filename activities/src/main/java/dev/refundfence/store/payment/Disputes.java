@@ -205,7 +205,7 @@ public final class Disputes {
         boolean overturns = changed && !earlier.isEmpty() && !is(deciding(earlier), Status.OPEN);
         // A late event of a win may be older than a second chargeback that a file has shown.
         boolean freesMoney = moved && !shown && status == Status.WON;
-        if (status == dispute.status() ? overturns || freesMoney : isResult) {
+        if (status != dispute.status() || overturns || freesMoney) {
             Outflows.readAgain(sql, payment);
         }
     }

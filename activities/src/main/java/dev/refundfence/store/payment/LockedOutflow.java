@@ -293,7 +293,7 @@ public final class LockedOutflow {
                 || !was.facts().equals(is.facts())
                 || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (row.getBookedAt() == null && isEarlier(was, is))
+                || (isEarlier(was, is) && (row.getBookedAt() == null || hasIrregularPayment()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved
@@ -327,6 +327,11 @@ public final class LockedOutflow {
     private static boolean isEarlier(Outflow was, Outflow is) {
         Instant madeBy = is.madeBy();
         return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
+    }
+
+    private boolean hasIrregularPayment() {
+        return sql.fetchExists(
+                PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.IRREGULAR_OUTFLOWS.gt(0));
     }
 
     private void wasMadeBy(@Nullable Instant time) {

@@ -16,14 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param everywhere its lines in all files of the account, this one included
  * @param outflow null if the books have never heard of it
  * @param inBooks null unless that outflow is of a registered payment
- * @param isTakenAgain whether a further chargeback was first brought after operators dismissed that outflow
  */
 record ComparedDispute(
         List<SettlementLine> here,
         List<SettlementLine> everywhere,
         @Nullable Outflow outflow,
-        @Nullable InBooks inBooks,
-        boolean isTakenAgain) {
+        @Nullable InBooks inBooks) {
 
     /** Null if file and books agree, or the payment is not ours. Each difference is open. */
     @Nullable
@@ -51,15 +49,17 @@ record ComparedDispute(
     List<SettlementLine> evidence() {
         boolean isDismissed =
                 isSettledAsReversed() && outflow != null && outflow.status().overruled();
-        if (isDismissed || (isSettledAsReversed() && !isTaken())) {
+        if (isDismissed) {
             // It may have been dismissed as a copy of a loss that the caller has reported, which a reversal puts in
             // doubt.
             return here.stream()
-                    .filter(line -> isDismissed && !isTaken() && line.status() != Status.CHARGEBACK)
+                    .filter(line -> !isTaken() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
+        // A file may be missing, so the count of the lines decides only where the provider has never answered.
+        boolean canBeAsked = outflow != null && outflow.status().proven() != null;
         return here.stream()
-                .filter(line -> line.status() == Status.CHARGEBACK || !isTaken())
+                .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isTaken())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
     }
@@ -77,11 +77,11 @@ record ComparedDispute(
                 .count();
     }
 
-    /** Whether the provider, or two operators, have said that we keep the money. */
+    /** Whether the provider, or two operators, have said that we keep the money. Operators may not have seen a second chargeback. */
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()
-                && !(isTakenAgain && isTaken())
+                && !(outflow.status().overruled() && isTaken() && entries(Status.CHARGEBACK) > 1)
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }

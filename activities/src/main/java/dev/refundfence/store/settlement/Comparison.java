@@ -22,8 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jooq.DSLContext;
 import org.jooq.Record;
-import org.jooq.Record1;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to the books. */
@@ -160,7 +158,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
                             .add(line, row.get(SETTLEMENT_LINES.FILE_ID) == file.id());
                 });
         Books books = new Books(sql, file.content().provider(), file.content().account());
-        return new Compared(refunds(books, refunds), disputes(sql, books, disputes));
+        return new Compared(refunds(books, refunds), disputes(books, disputes));
     }
 
     private static List<ComparedRefund> refunds(Books books, Lines lines) {
@@ -178,7 +176,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
         return compared;
     }
 
-    private List<ComparedDispute> disputes(DSLContext sql, Books books, Lines lines) {
+    private static List<ComparedDispute> disputes(Books books, Lines lines) {
         Map<String, OutflowsRecord> outflows =
                 books.outflows(Outflow.Kind.DISPUTE, lines.here().keySet());
         List<ComparedDispute> compared = new ArrayList<>();
@@ -190,23 +188,9 @@ record Comparison(Transactions transactions, SettlementFile file) {
                     row == null ? null : Outflows.of(row),
                     row == null || row.getScope() == null
                             ? null
-                            : Books.refund(row, here.getFirst().amount()).shown(),
-                    row != null && row.getOverruled() && isTakenAfter(sql, id, row.getReversedAt())));
+                            : Books.refund(row, here.getFirst().amount()).shown()));
         });
         return compared;
-    }
-
-    /** Whether the dispute has several chargebacks, and no file showed one of them before that time. */
-    private boolean isTakenAfter(DSLContext sql, String disputeId, @Nullable Instant dismissedAt) {
-        List<Instant> firstSeen = sql.select(DSL.min(SETTLEMENT_FILES.BROUGHT_AT))
-                .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
-                .straightJoin(SETTLEMENT_FILES)
-                .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
-                .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(disputeId), SettlementFiles.counts(file.content()))
-                .and(SETTLEMENT_LINES.STATUS.eq(SettlementLine.Status.CHARGEBACK.word()))
-                .groupBy(SETTLEMENT_LINES.ENTRY)
-                .fetch(Record1::value1);
-        return dismissedAt != null && firstSeen.size() > 1 && firstSeen.stream().anyMatch(dismissedAt::isBefore);
     }
 
     private static SettlementLine line(Record row) {

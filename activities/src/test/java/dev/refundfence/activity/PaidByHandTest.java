@@ -1,0 +1,101 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.review.Proposal.Details;
+import dev.refundfence.store.review.Resolution;
+import org.junit.jupiter.api.Test;
+
+/** Support pays one of our refunds by hand, so that no rule of a send has judged it. */
+class PaidByHandTest extends ReadablePayment {
+
+    @Test
+    void a_suspect_that_stopped_the_send_is_a_case_when_the_refund_is_paid_by_hand() {
+        failed();
+        refundInDashboard();
+        long retry = books.accept(3_000);
+        assertThat(turn(retry)).isEqualTo("manual_review");
+
+        payByHand(retry, 3_000);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void one_refund_by_hand_must_cover_its_own_order_and_the_debt_that_it_closes() {
+        long first = failed();
+        long second = books.accept(2_000);
+        payByHand(second, 4_000);
+
+        books.resolve(
+                first,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(first).suspects().getFirst().id()));
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void a_refund_by_hand_is_a_case_while_an_earlier_success_is_pending_again() {
+        turn(books.accept(3_000));
+        provider.refunds.getFirst().status = Status.PENDING;
+        hint(0);
+        books.lookUp();
+
+        payByHand(books.accept(3_000), 3_000);
+
+        assertThat(books.cases()).contains("paid_twice");
+    }
+
+    @Test
+    void a_late_webhook_shows_that_it_was_made_before_another_refund_succeeded() {
+        long paid = books.accept(3_000);
+        turn(paid);
+        var byHand = payByHand(books.accept(3_000), 3_000);
+        assertThat(books.cases()).isEmpty();
+
+        byHand.madeBy = store.rows.job(paid).getCreatedAt();
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void an_acceptance_for_one_refund_does_not_cover_another_that_is_paid_later() {
+        long slow = books.accept(3_000);
+        turn(books.accept(2_000));
+        pends = true;
+        turn(slow);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+        acceptCases();
+
+        provider.refunds.getLast().status = Status.SUCCEEDED;
+        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(turn(slow)).isEqualTo("succeeded");
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void the_return_of_a_refund_by_hand_causes_a_read_that_finds_its_replacement() {
+        refundInDashboard();
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 3_000);
+
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    private DashboardProvider.Refund payByHand(long job, long minor) {
+        var made = provider.make(store.rows.job(job).getProviderKey(), minor);
+        books.tell(provider.event(made, DashboardProvider.Form.FULL));
+        books.lookUp();
+        turn(job);
+        return made;
+    }
+}
