@@ -72,7 +72,8 @@ class LateMoneyTest extends ReadablePayment {
 
         closeAsAlreadyPaid(books.accept(3_000));
 
-        assertThat(books.cases()).containsExactly("paid_twice");
+        // The second is the retry's own, for the transfer that nobody has answered.
+        assertThat(books.cases()).containsExactly("paid_twice", "paid_twice");
     }
 
     @Test

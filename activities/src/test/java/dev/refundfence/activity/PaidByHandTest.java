@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
@@ -24,10 +25,46 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
+    void and_when_the_refund_is_closed_with_other_money() {
+        failed();
+        refundInDashboard();
+        long retry = books.accept(3_000);
+        turn(retry);
+        refundInDashboard();
+
+        books.resolve(
+                retry,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(retry).suspects().stream()
+                        .mapToLong(PaymentBooks.Entry::id)
+                        .max()
+                        .orElseThrow()));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void an_equal_total_causes_a_read_while_our_refund_is_pending() {
+        pends = true;
+        turn(books.accept(3_000));
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 3_000);
+
+        hint(3_000);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
     void one_refund_by_hand_must_cover_its_own_order_and_the_debt_that_it_closes() {
         long first = failed();
         long second = books.accept(2_000);
-        payByHand(second, 4_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + second);
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 4_000).id, 4_000L));
+        books.lookUp();
 
         books.resolve(
                 first,

@@ -127,6 +127,31 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void reversal_that_names_no_payment_is_open_if_no_file_has_its_chargeback() {
+        String unnamed =
+                HEADER.replace("payment_intent_id", "other") + row("txn_back", "dispute_reversal", "du_", "47.00");
+
+        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+    }
+
+    @Test
+    void reversal_is_a_hint_if_it_is_newer_than_two_chargebacks() throws SQLException {
+        register(false);
+        String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")
+                + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")
+                + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-04-01 00:00:00\n");
+
+        fixture.as("ann").bring("cards", HEADER.replace("\n", ",created_utc\n") + lines);
+
+        assertThat(fixture.sql
+                        .sql("SELECT hint FROM outflows WHERE reference = ?")
+                        .param("du_" + name)
+                        .query(String.class)
+                        .single())
+                .isEqualTo("failed");
+    }
+
+    @Test
     void return_that_only_a_file_reports_stays_open() throws SQLException {
         register(false);
 

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,8 +87,9 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                         refunds.stream().filter(refund -> wasPaidInSpiteOf(outflow, refund)))
                 .filter(refund -> refund.isToldPaid()
                         || (refund.state().isClosed() && !confirmedFor(refund).isEmpty()))
-                .filter(refund -> hasOvertaken(outflow, refund))
-                .sorted(Comparator.comparing(CaseRules::lastKnownTime).thenComparingLong(Refund::id))
+                .filter(refund -> !areBothOwed(outflow, refund) && hasOvertaken(outflow, refund))
+                .distinct()
+                .sorted(Comparator.comparing(this::paidAt).thenComparingLong(Refund::id))
                 .toList();
         if (!overtaken.isEmpty()) {
             // What operators accept for some refunds says nothing about one that is paid later.
@@ -107,15 +109,23 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 : Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)));
     }
 
-    private static Instant lastKnownTime(Refund refund) {
-        return refund.booking() == null ? refund.acceptedAt() : refund.booking().at();
+    /** When it was booked or closed with other money; else when it was accepted. */
+    private Instant paidAt(Refund refund) {
+        Booking booking = refund.booking();
+        return booking != null
+                ? booking.at()
+                : answers.stream()
+                        .filter(answer -> answer.paid() && answer.refundId() == refund.id())
+                        .map(Answer::at)
+                        .reduce(refund.acceptedAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
-    /** Whether the outflow was known in time to stop the refund's send, and somebody has paid that refund by hand. */
+    /** Whether the outflow would have stopped the refund's send, and the refund was paid without one. */
     private boolean wasPaidInSpiteOf(Outflow outflow, Refund refund) {
-        return outflow.learntAt().isBefore(refund.acceptedAt())
-                && !Objects.equals(outflow.pays(), refund.id())
-                && books.paying(refund).stream().anyMatch(own -> own.isConfirmed() && isMadeByHand(own))
+        List<Outflow> paid = confirmedFor(refund);
+        return outflow.learntAt().isBefore(paidAt(refund))
+                && !paid.contains(outflow)
+                && paid.stream().anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || isMadeByHand(money))
                 && books.suspects(refund).ofSend().contains(outflow);
     }
 
@@ -142,11 +152,15 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                         .filter(other -> books.mayRepeat(own, other)
                                 || other.endedUnpaid()
                                 || leftBeforeArrival(outflow, other));
-        // "Both are owed" was said of the two orders.
-        boolean exceedsOrder = books.counted(outflow) > own.amountMinor();
-        return others.filter(other -> other.id() != own.id())
-                .filter(other -> exceedsOrder || (!isAlsoOwed(own, other) && !isAlsoOwed(other, own)))
-                .toList();
+        return others.filter(other -> other.id() != own.id()).toList();
+    }
+
+    /** Whether operators have said that the outflow's own order and this refund are two debts. That does not cover more than that order. */
+    private boolean areBothOwed(Outflow outflow, Refund refund) {
+        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
+        return own != null
+                && books.counted(outflow) <= own.amountMinor()
+                && (isAlsoOwed(own, refund) || isAlsoOwed(refund, own));
     }
 
     /** The refunds that operators have closed with some money, when {@code retry} may have been asked for in their place already. */

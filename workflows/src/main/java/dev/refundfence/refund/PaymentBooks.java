@@ -307,10 +307,10 @@ public final class PaymentBooks {
                 && !outflow.status().isInDoubt());
     }
 
-    /** Whether the provider may have made a refund that is not confirmed yet: one that was reported, or one that we have sent. */
-    public boolean expectsARefund() {
+    /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
+    public boolean expectsAChange() {
         return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
-                || open().anyMatch(refund -> refund.sent() && paying(refund).isEmpty());
+                || open().findAny().isPresent();
     }
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */

@@ -112,12 +112,8 @@ public final class RefundIntake {
         // The caller may ask again, and somebody may pay the customer meanwhile.
         // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
         if (operator == null && (answer instanceof Conflict || answer instanceof Refused)) {
-            transactions.write(sql -> sql.update(PAYMENTS)
-                    .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
-                    .where(
-                            Balances.is(request.key().scope().value(), request.paymentId()),
-                            PAYMENTS.DEFERRED_AT.isNull())
-                    .execute());
+            transactions.write(
+                    sql -> Balances.noteRefusal(sql, request.key().scope().value(), request.paymentId()));
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;

@@ -14,6 +14,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
 import java.time.Instant;
 import java.util.Collection;
@@ -178,6 +179,19 @@ public final class Balances {
                 job.getPaymentId(),
                 job.getAmountMinor());
         return rows == 1;
+    }
+
+    /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
+    public static boolean noteRefusal(DSLContext sql, String scope, String paymentId) {
+        boolean first = sql.update(PAYMENTS)
+                        .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
+                        .where(is(scope, paymentId), PAYMENTS.DEFERRED_AT.isNull())
+                        .execute()
+                == 1;
+        if (first && lock(sql, scope, paymentId).getIrregularOutflows() > 0) {
+            recount(sql, scope, paymentId);
+        }
+        return first;
     }
 
     /** Locks a payment that exists. */

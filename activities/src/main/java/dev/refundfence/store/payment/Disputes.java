@@ -241,8 +241,8 @@ public final class Disputes {
             PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
             flag(sql, payment, disputes, false);
             disputes.forEach(reports -> book(sql, payment, reports, null));
-            // As above, only a read can tell whether a win is the last word.
-            if (disputes.stream().anyMatch(reports -> find(reports, Status.WON) != null)) {
+            // Only a read can tell whether such an old result is the last word.
+            if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
                 Outflows.readAgain(sql, payment);
             }
         }

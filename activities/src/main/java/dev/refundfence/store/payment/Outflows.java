@@ -190,7 +190,7 @@ public final class Outflows {
             PaymentBooks books = Balances.books(sql, payment);
             // A lower total may hide a return, and so may an equal one beside a new refund, and zero may be a refund
             // that was taken for a released rest.
-            if (total.minor() > 0 && total.minor() == books.refundedAtProvider() && !books.expectsARefund()) {
+            if (total.minor() > 0 && total.minor() == books.refundedAtProvider() && !books.expectsAChange()) {
                 return;
             }
             unexplained = new Money(Math.min(books.unexplained(total.minor()), Money.MAX_MINOR), total.currency());

@@ -5,6 +5,8 @@ import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.SettlementLine.Status;
 import dev.refundfence.store.settlement.Statement.InBooks;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ record ComparedDispute(
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
-            return mayBeOurs && isTaken() ? DifferenceKind.CHARGEBACK : null;
+            return mayBeOurs && (isTaken() || entries(Status.CHARGEBACK) == 0) ? DifferenceKind.CHARGEBACK : null;
         }
         if (!isTaken()) {
             return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
@@ -56,7 +58,7 @@ record ComparedDispute(
                     .filter(line -> !isTaken() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
-        // A file may be missing, so the count of the lines decides only where the provider has never answered.
+        // The files decide only where the provider has never answered.
         boolean canBeAsked = outflow != null && outflow.status().proven() != null;
         return here.stream()
                 .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isTaken())
@@ -64,9 +66,22 @@ record ComparedDispute(
                 .toList();
     }
 
-    /** Whether all files together say that the customer has the money. A second chargeback can follow a reversal. */
+    /** Whether all files together say that the customer has the money. A file may be missing, so dates count for more than the number of lines. */
     private boolean isTaken() {
-        return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+        Instant taken = last(Status.CHARGEBACK);
+        Instant back = last(Status.CHARGEBACK_REVERSED);
+        return taken != null && back != null && !taken.equals(back)
+                ? taken.isAfter(back)
+                : entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+    }
+
+    /** Null if there is no such line, or one has no date. */
+    private @Nullable Instant last(Status status) {
+        List<@Nullable Instant> dates = everywhere.stream()
+                .filter(line -> line.status() == status)
+                .<@Nullable Instant>map(SettlementLine::at)
+                .toList();
+        return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
     private long entries(Status status) {
