@@ -215,6 +215,22 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
 
+    @Test
+    void a_slow_read_of_the_old_win_is_followed_by_one_that_finds_the_second_loss() {
+        report(Dispute.Status.LOST, 0);
+        report(Dispute.Status.WON, 1);
+        books.lookUp();
+        books.inbox.storeChargeback(
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

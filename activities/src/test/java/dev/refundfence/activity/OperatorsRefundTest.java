@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
+import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
@@ -55,6 +58,17 @@ class OperatorsRefundTest extends ReadablePayment {
 
         assertThat(turn(operatorFirst ? books.accept(2_500) : books.askAsOperator(3_000)))
                 .isEqualTo("manual_review");
+    }
+
+    @Test
+    void the_shops_request_under_the_key_of_an_operators_is_unpaid_when_that_is_cancelled() {
+        RefundRequest shared = StoreFixture.request(provider.name, 3_000);
+        store.acceptances.accept(shared, "ann");
+        store.acceptances.accept(shared);
+        new Cancellations(store.transactions).cancel(shared.key());
+        assertThat(turn(books.askAsOperator(5_000))).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
     }
 
     @Test

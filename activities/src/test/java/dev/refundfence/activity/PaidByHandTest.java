@@ -3,7 +3,9 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -41,6 +43,18 @@ class PaidByHandTest extends ReadablePayment {
                         .orElseThrow()));
 
         assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_refund_whose_sends_were_all_turned_away_is_not_ours() {
+        refusal = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
+        long job = books.accept(3_000);
+        turn(job);
+        refusal = null;
+        payByHand(job, 3_000);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.refundfence.refund.PaymentQuery;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ProviderOutcome.Declined;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
@@ -38,7 +39,7 @@ abstract class ReadablePayment {
     static StoreFixture store;
 
     List<Dispute> disputes = List.of();
-    Declined refusal;
+    ProviderOutcome refusal;
     PaymentRead answer = shown("EUR", PaymentRead.Refunds.EXPLAINED);
     boolean pends;
     boolean showsNoRefund;

@@ -25,6 +25,7 @@ public final class PaymentBooks {
      * @param approvedAt when an approver allowed it, who saw the payment's other refunds; null if none has
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
+     * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
      * @param booking what its caller heard was paid; null unless it has succeeded
@@ -38,6 +39,7 @@ public final class PaymentBooks {
             RefundState state,
             boolean byOperator,
             boolean sent,
+            boolean turnedAway,
             boolean refused,
             boolean endedUnpaid,
             boolean paidAnotherWay,
@@ -54,7 +56,11 @@ public final class PaymentBooks {
         }
 
         boolean wasSentAs(Outflow outflow, long countedMinor) {
-            return sent && outflow.kind() == Kind.REFUND && !outflow.assigned() && countedMinor == amountMinor;
+            return sent
+                    && !turnedAway
+                    && outflow.kind() == Kind.REFUND
+                    && !outflow.assigned()
+                    && countedMinor == amountMinor;
         }
 
         /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */

@@ -135,9 +135,11 @@ class SendRulesTest {
                                 false,
                                 false,
                                 false,
+                                false,
                                 null),
                         new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, null, other, false, true, false, unpaid, false, null)),
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, false, unpaid, false,
+                                null)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))

@@ -14,6 +14,8 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -111,12 +113,21 @@ public final class RefundIntake {
         }
         // The caller may ask again, and somebody may pay the customer meanwhile.
         // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
-        if (operator == null && (answer instanceof Conflict || answer instanceof Refused)) {
+        if (operator == null
+                && (answer instanceof Conflict || answer instanceof Refused || joinsAnOperator(request, answer))) {
             transactions.write(
                     sql -> Balances.noteRefusal(sql, request.key().scope().value(), request.paymentId()));
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
+    }
+
+    /** Whether the caller's request now rests on an operator's under the same key, which operators can reject or withdraw. */
+    private boolean joinsAnOperator(RefundRequest request, AcceptAnswer answer) {
+        return answer instanceof AlreadyAccepted(RefundStatus refund)
+                && refund.state() != RefundState.SUCCEEDED
+                && transactions.read(sql ->
+                        Objects.requireNonNull(Jobs.find(sql, request.key())).getRequestedBy() != null);
     }
 
     /**

@@ -206,6 +206,11 @@ public record RefundHistory(
                 pauseChangedAt);
     }
 
+    /** Whether the provider may have carried out one of our sends. */
+    boolean maySendHaveArrived() {
+        return claims.stream().map(Claim::call).anyMatch(call -> call.kind() == NextAction.SEND && !call.isUnsent());
+    }
+
     /** Whether the newest claim found that the refund's account is no longer configured, so that nothing can be asked. */
     public boolean isAccountGone() {
         return !claims.isEmpty() && claims.getLast().stopReason() == StopReason.WRONG_ACCOUNT;

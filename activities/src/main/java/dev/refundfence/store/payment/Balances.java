@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record;
 import org.jooq.Record2;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,15 @@ public final class Balances {
                     .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
             .as("approved_at");
 
+    // Null if no send was begun.
+    private static final Field<Boolean> TURNED_AWAY = DSL.field(
+                    "(SELECT MIN(outcome <=> 'not_sent') FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
+                    Boolean.class, REFUND_JOBS.ID)
+            .as("turned_away");
+
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
             APPROVED_AT,
+            TURNED_AWAY,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
             REFUND_JOBS.OPERATION_KEY,
@@ -241,7 +249,7 @@ public final class Balances {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(ids))
                 .orderBy(REFUND_JOBS.ID)
-                .fetchGroups(REFUND_JOBS.PAYMENT_ID, row -> refund(row.into(REFUND_JOBS), row.get(APPROVED_AT)));
+                .fetchGroups(REFUND_JOBS.PAYMENT_ID, Balances::refund);
         Map<String, List<PaymentBooks.Answer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
                 .where(SUSPECT_ANSWERS.SCOPE.eq(scope), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
                 .fetchGroups(
@@ -266,17 +274,19 @@ public final class Balances {
                 : new Money(job.getMovedMinor(), Objects.requireNonNullElse(job.getMovedCurrency(), job.getCurrency()));
     }
 
-    private static PaymentBooks.Refund refund(RefundJobsRecord row, @Nullable Instant approvedAt) {
+    private static PaymentBooks.Refund refund(Record selected) {
+        RefundJobsRecord row = selected.into(REFUND_JOBS);
         RefundState state = RefundState.of(row.getState());
         return new PaymentBooks.Refund(
                 row.getId(),
                 row.getOperationKey(),
                 row.getAmountMinor(),
                 row.getCreatedAt(),
-                approvedAt,
+                selected.get(APPROVED_AT),
                 state,
                 row.getRequestedBy() != null,
                 row.getFirstSentAt() != null,
+                Boolean.TRUE.equals(selected.get(TURNED_AWAY)),
                 row.getRefused(),
                 row.getEndedUnpaid(),
                 Cause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode()),

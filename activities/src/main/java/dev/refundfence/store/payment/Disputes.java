@@ -203,8 +203,8 @@ public final class Disputes {
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
         boolean overturns = changed && !earlier.isEmpty() && !is(deciding(earlier), Status.OPEN);
-        // A late event of a win may be older than a second chargeback that a file has shown.
-        boolean freesMoney = moved && !shown && status == Status.WON;
+        // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
+        boolean freesMoney = moved && status == Status.WON;
         if (status != dispute.status() || overturns || freesMoney) {
             Outflows.readAgain(sql, payment);
         }
