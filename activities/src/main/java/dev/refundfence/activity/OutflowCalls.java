@@ -113,6 +113,7 @@ public final class OutflowCalls {
             inbox.storeListed(
                     payment.at().provider(),
                     gateway.account(),
+                    contract,
                     result.reports().stream()
                             .filter(event -> !shows(event, outflow))
                             .toList());

@@ -41,7 +41,7 @@ public final class PaymentReader {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
         }
-        inbox.storeListed(query.provider(), query.account(), result.refunds());
+        inbox.storeListed(query.provider(), query.account(), gateway.contract(), result.refunds());
         // The refunds that this holds or frees need no waking: the sweep and their next claim find the hold.
         result.disputes().forEach(dispute -> inbox.storeShown(query.provider(), query.account(), dispute));
         return result;

@@ -159,7 +159,11 @@ public final class ProviderCall {
     private void store(CallOrder order, CallResult result, List<ProviderEvent> listed) {
         String provider = order.provider();
         // Before the result, because a not-found allows a resend, which must not go out on top of what was listed.
-        inbox.storeListed(provider, providers.get(provider).account(), listed);
+        inbox.storeListed(
+                provider,
+                providers.get(provider).account(),
+                providers.get(provider).contract(),
+                listed);
         if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, result);
         }

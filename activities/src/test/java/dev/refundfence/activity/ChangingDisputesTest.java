@@ -61,7 +61,7 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(store.rows.job(job).getHold()).isEqualTo("disputed");
 
         disputes = List.of(dispute(Dispute.Status.WON));
-        assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(2, 2);
+        assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(3, 3);
         assertThat(turn(job)).isEqualTo("succeeded");
         assertThat(books.entries()).isEmpty();
     }
@@ -229,6 +229,17 @@ class ChangingDisputesTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_slow_read_of_a_win_is_followed_by_one_that_finds_the_dispute_open_again() {
+        report(Dispute.Status.OPEN, 0);
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        books.lookUp();
+
+        assertThat(books.accept(3_000)).as("refused").isZero();
     }
 
     private void report(Dispute.Status status, int second) {

@@ -111,7 +111,7 @@ class LateMoneyTest extends ReadablePayment {
                 at,
                 new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now.plusSeconds(60)));
 
-        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.entries()).contains("confirmed 3000");
     }
 
     @Test

@@ -82,6 +82,7 @@ class ListedPaymentTest {
         books.inbox.storeListed(
                 StoreFixture.LEDGER,
                 provider.name,
+                provider.contract(),
                 List.of(new ProviderEvent(
                         full.id(),
                         new ProviderEvent.About(outside.id, null),

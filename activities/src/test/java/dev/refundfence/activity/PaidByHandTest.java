@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Support pays one of our refunds by hand, so that no rule of a send has judged it. */
 class PaidByHandTest extends ReadablePayment {
@@ -34,20 +37,17 @@ class PaidByHandTest extends ReadablePayment {
         turn(retry);
         refundInDashboard();
 
-        books.resolve(
-                retry,
-                Resolution.ALREADY_PAID,
-                Details.ofOutflow(store.standing(retry).suspects().stream()
-                        .mapToLong(PaymentBooks.Entry::id)
-                        .max()
-                        .orElseThrow()));
+        closeWithNewestSuspect(retry);
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }
 
-    @Test
-    void a_refund_whose_sends_were_all_turned_away_is_not_ours() {
-        refusal = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refund_whose_sends_were_all_turned_away_is_not_ours(boolean declined) {
+        refusal = declined
+                ? new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false)
+                : new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
         long job = books.accept(3_000);
         turn(job);
         refusal = null;
@@ -55,6 +55,34 @@ class PaidByHandTest extends ReadablePayment {
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_review_for_the_shops_refund_is_not_ended_without_a_case_by_a_refund_by_hand() {
+        failed();
+        refusal = null;
+        turn(books.accept(3_000));
+        long operators = books.askAsOperator(3_000);
+        assertThat(turn(operators)).isEqualTo("manual_review");
+        refundInDashboard();
+
+        closeWithNewestSuspect(operators);
+
+        assertThat(books.cases()).contains("paid_twice");
+    }
+
+    @Test
+    void two_refunds_by_hand_for_a_refund_and_its_retry_stay_a_case() {
+        long first = failed();
+        refundInDashboard();
+        long retry = books.accept(3_000);
+        turn(retry);
+        closeWithNewestSuspect(first);
+        refundInDashboard();
+
+        closeWithNewestSuspect(retry);
+
+        assertThat(books.cases()).contains("paid_twice");
     }
 
     @Test
@@ -140,6 +168,16 @@ class PaidByHandTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    private void closeWithNewestSuspect(long job) {
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                Details.ofOutflow(store.standing(job).suspects().stream()
+                        .mapToLong(PaymentBooks.Entry::id)
+                        .max()
+                        .orElseThrow()));
     }
 
     private DashboardProvider.Refund payByHand(long job, long minor) {

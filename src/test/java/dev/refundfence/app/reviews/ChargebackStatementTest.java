@@ -135,6 +135,15 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void chargeback_that_names_no_payment_stays_open_after_the_reversal_of_a_part() {
+        String unnamed = HEADER.replace("payment_intent_id", "other")
+                + chargeback(1)
+                + row("txn_back", "dispute_reversal", "du_", "20.00");
+
+        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+    }
+
+    @Test
     void reversal_is_a_hint_if_it_is_newer_than_two_chargebacks() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")

@@ -126,7 +126,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         return outflow.learntAt().isBefore(paidAt(refund))
                 && !paid.contains(outflow)
                 && paid.stream().anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || isMadeByHand(money))
-                && books.suspects(refund).ofSend().contains(outflow);
+                && books.suspects(refund).wouldStopSend(outflow);
     }
 
     /** Whether it is a provider's refund that pays one of ours, but is not what we sent. */
@@ -169,8 +169,11 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 .filter(answer -> answer.paid() && retry.acceptedAt().isBefore(answer.at()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(closed -> closed.paidAnotherWay() && closed.id() != retry.id())
-                .filter(closed -> retry.byOperator()
-                        || (closed.id() < retry.id() && retry.amountMinor() == closed.amountMinor()));
+                .filter(closed -> looksLikeARetry(retry, closed));
+    }
+
+    private static boolean looksLikeARetry(Refund retry, Refund of) {
+        return retry.byOperator() || (of.id() < retry.id() && retry.amountMinor() == of.amountMinor());
     }
 
     /** Whether two operators have said that the refund is owed beside the other one, or beside money that has paid that. */
@@ -190,7 +193,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 || booking == null
                 || outflow.pays() != null
                 || leftBeforeArrival(outflow, refund);
-        // Money that has closed another refund is accounted for, unless it also paid a retry of this one.
+        // Money that has closed another refund is accounted for, unless it has also paid or closed a retry of this one.
         Refund retry = outflow.pays() == null ? null : books.find(outflow.pays());
         boolean mayBeForAnother = booking == null
                 && books.paying(refund).isEmpty()
@@ -199,7 +202,14 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 && answers.stream()
                         .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
                         .filter(answer -> answer.paid() || answer.knew(outflow))
-                        .noneMatch(answer -> answer.refundId() == refund.id() || (answer.paid() && mayBeForAnother));
+                        .noneMatch(answer -> answer.refundId() == refund.id()
+                                || (answer.paid()
+                                        && mayBeForAnother
+                                        && isAnotherDebt(books.refund(answer.refundId()), refund)));
+    }
+
+    private boolean isAnotherDebt(Refund other, Refund refund) {
+        return !looksLikeARetry(other, refund) || isAlsoOwed(other, refund) || isAlsoOwed(refund, other);
     }
 
     /** Whether the outflow left before the customer had the money of that succeeded refund. */

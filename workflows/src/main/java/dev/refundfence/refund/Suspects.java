@@ -42,6 +42,12 @@ public final class Suspects {
                 .toList();
     }
 
+    /** Whether that outflow, or the refund that it pays, would stop this refund's send. */
+    boolean wouldStopSend(Outflow outflow) {
+        return ofSend().contains(outflow)
+                || overlooked().stream().anyMatch(other -> Objects.equals(outflow.pays(), other.id()));
+    }
+
     /** When this refund's debt may first have been asked for. */
     private Instant firstAsked() {
         return Stream.concat(

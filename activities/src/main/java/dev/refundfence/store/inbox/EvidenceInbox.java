@@ -203,11 +203,11 @@ public final class EvidenceInbox {
      * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already, and
      * those that an open refund has reserved, whose claims find them. Idempotent, also after a {@link CommitUnknownException}.
      */
-    public void storeListed(String provider, String account, List<ProviderEvent> listed) {
+    public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
         }
-        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+        var origin = new Origin(provider, account, Outflow.Source.LOOKUP, Origin.Grade.HINT, contract.isFailureFinal());
         for (ProviderEvent event : transactions.read(sql -> ListedRefunds.news(sql, origin, listed))) {
             String status = event.reply().statusWord();
             InboxAnswer answer =

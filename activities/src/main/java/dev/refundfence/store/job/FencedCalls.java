@@ -29,6 +29,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.NewObservation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Duration;
@@ -256,6 +257,10 @@ public final class FencedCalls {
         boolean late = !result.fence().equals(refund.holder());
         if (result.reply() != null) {
             observe(refund, result, result.reply(), late);
+        }
+        // What was booked meanwhile may turn out not to be our send.
+        if (late && (notSent != null || outcome instanceof ProviderOutcome.Declined)) {
+            Balances.recount(refund.sql, refund.row.getScope(), refund.row.getPaymentId());
         }
         return late ? Stored.LATE : Stored.IN_TIME;
     }

@@ -207,8 +207,8 @@ public record RefundHistory(
     }
 
     /** Whether the provider may have carried out one of our sends. */
-    boolean maySendHaveArrived() {
-        return claims.stream().map(Claim::call).anyMatch(call -> call.kind() == NextAction.SEND && !call.isUnsent());
+    boolean maySendHavePaid() {
+        return claims.stream().map(Claim::call).anyMatch(call -> call.isOpenSend() && !call.isDeclined());
     }
 
     /** Whether the newest claim found that the refund's account is no longer configured, so that nothing can be asked. */

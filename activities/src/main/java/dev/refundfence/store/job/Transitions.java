@@ -83,7 +83,7 @@ public final class Transitions {
             case NONE, RESERVE -> true;
             case BOOK ->
                 !refund.hasOutflows()
-                        && refund.history().maySendHaveArrived()
+                        && refund.history().maySendHavePaid()
                         && Balances.tryToSettle(refund.sql, row, row.getAmountMinor());
             case RELEASE -> !refund.hasOutflows() && Balances.tryToSettle(refund.sql, row, 0);
             case RECOUNT -> false;

@@ -46,7 +46,7 @@ public final class Balances {
 
     // Null if no send was begun.
     private static final Field<Boolean> TURNED_AWAY = DSL.field(
-                    "(SELECT MIN(outcome <=> 'not_sent') FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
+                    "(SELECT MIN(COALESCE(outcome, '') IN ('not_sent', 'declined')) FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
                     Boolean.class, REFUND_JOBS.ID)
             .as("turned_away");
 

@@ -202,7 +202,7 @@ public final class Disputes {
             doubtCallersLosses(sql, payment);
         }
         // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
-        boolean overturns = changed && !earlier.isEmpty() && !is(deciding(earlier), Status.OPEN);
+        boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
         // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
         boolean freesMoney = moved && status == Status.WON;
         if (status != dispute.status() || overturns || freesMoney) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,9 @@ record ComparedDispute(
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
-            return mayBeOurs && (isTaken() || entries(Status.CHARGEBACK) == 0) ? DifferenceKind.CHARGEBACK : null;
+            return mayBeOurs && sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED)
+                    ? DifferenceKind.CHARGEBACK
+                    : null;
         }
         if (!isTaken()) {
             return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
@@ -84,6 +87,16 @@ record ComparedDispute(
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
+    /** In minor units, with each entry once. A reversal may be for a part only. */
+    private long sum(Status status) {
+        return everywhere.stream()
+                .filter(line -> line.status() == status)
+                .map(line -> Map.entry(line.entry(), line.amount()))
+                .distinct()
+                .mapToLong(entry -> entry.getValue().minor())
+                .sum();
+    }
+
     private long entries(Status status) {
         return everywhere.stream()
                 .filter(line -> line.status() == status)
@@ -92,11 +105,11 @@ record ComparedDispute(
                 .count();
     }
 
-    /** Whether the provider, or two operators, have said that we keep the money. Operators may not have seen a second chargeback. */
+    /** Whether the provider, or two operators, have said that we keep the money. That may have been before a second chargeback. */
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()
-                && !(outflow.status().overruled() && isTaken() && entries(Status.CHARGEBACK) > 1)
+                && !(isTaken() && entries(Status.CHARGEBACK) > 1)
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }
