@@ -242,6 +242,18 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.accept(3_000)).as("refused").isZero();
     }
 
+    @Test
+    void an_event_of_another_amount_causes_a_read_although_it_seems_too_old() {
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
+        disputes = List.of(grown);
+
+        books.inbox.store(books.source(), grown);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(5_000);
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

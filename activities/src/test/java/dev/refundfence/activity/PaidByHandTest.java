@@ -10,6 +10,7 @@ import dev.refundfence.refund.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ResolutionAnswer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +84,44 @@ class PaidByHandTest extends ReadablePayment {
         closeWithNewestSuspect(retry);
 
         assertThat(books.cases()).contains("paid_twice");
+    }
+
+    @Test
+    void a_refund_by_hand_beside_a_transfer_is_a_case_also_under_our_key() {
+        recordTransfer(3_500);
+
+        payByHand(books.accept(3_000), 3_000);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void the_read_before_a_resend_books_a_refund_by_hand_under_the_key_of_a_declined_send() {
+        refusal = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        assertThat(books.resolve(job, Resolution.SEND_AGAIN, Details.NONE))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_read_finds_a_second_refund_under_the_key_of_a_pending_one() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+
+        hint(6_000);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
 
     @Test

@@ -144,6 +144,23 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void two_chargebacks_without_a_reversal_are_more_than_one_loss() throws SQLException {
+        register(false);
+        report(Dispute.Status.LOST, WHOLE);
+
+        assertThat(differences(bring(chargeback(1) + chargeback(2)))).containsExactly("other_amount open");
+    }
+
+    @Test
+    void reversal_does_not_cancel_a_later_chargeback_that_names_no_payment() {
+        String unnamed = HEADER.replace("payment_intent_id\n", "other,created_utc\n")
+                + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-01-01 00:00:00\n")
+                + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n");
+
+        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+    }
+
+    @Test
     void reversal_is_a_hint_if_it_is_newer_than_two_chargebacks() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")

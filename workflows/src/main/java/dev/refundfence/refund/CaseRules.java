@@ -97,12 +97,16 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             String facts = overtaken.stream().map(Refund::id).toList() + " " + money(last);
             return Optional.of(new Case(CaseReason.PAID_TWICE, last.id(), outflow.id(), last.amountMinor(), facts));
         }
-        if (outflow.pays() != null) {
+        if (outflow.pays() != null && !isMadeByHand(outflow)) {
             return Optional.empty();
         }
         // Such a transfer names no debt, and may be recorded long after it was made.
         boolean hasTransfer = books.outflows().stream()
                 .filter(other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null)
+                .filter(other -> answers.stream()
+                        .noneMatch(answer -> !answer.paid()
+                                && Objects.equals(outflow.pays(), answer.refundId())
+                                && answer.knew(other)))
                 .anyMatch(other -> outflow.kind() != Kind.TRANSFER || other.id() < outflow.id());
         return !hasTransfer
                 ? Optional.empty()

@@ -200,8 +200,8 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already, and
-     * those that an open refund has reserved, whose claims find them. Idempotent, also after a {@link CommitUnknownException}.
+     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already.
+     * Idempotent, also after a {@link CommitUnknownException}.
      */
     public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {

@@ -45,18 +45,28 @@ public final class Disputes {
         try {
             return transactions.write(sql -> insert(sql, payment, dispute, false));
         } catch (DuplicateKeyException duplicate) {
-            return dispute.status() == Status.LOST && transactions.write(sql -> bookOvertaken(sql, payment, dispute));
+            return dispute.status() == Status.LOST && transactions.write(sql -> storeOvertaken(sql, payment, dispute));
         }
     }
 
-    /** A read may have shown this loss before its event came. Only the event's date tells that it is newer than the operators' dismissal. */
-    private static boolean bookOvertaken(DSLContext sql, Payment.At at, Dispute result) {
+    /**
+     * A read may have shown this loss before its event came. The event may still be the newer of the two, so another amount
+     * causes a read. And only its date tells that it is newer than the operators' dismissal.
+     */
+    private static boolean storeOvertaken(DSLContext sql, Payment.At at, Dispute event) {
         PaymentsRecord payment = lock(sql, at);
+        if (payment == null) {
+            return false;
+        }
         List<DisputeReportsRecord> reports =
-                Objects.requireNonNull(reports(sql, at).get(result.id()));
-        return payment != null
-                && is(deciding(reports), result.status())
-                && book(sql, payment, reports, result.reportedAt());
+                Objects.requireNonNull(reports(sql, at).get(event.id()));
+        boolean booked = is(deciding(reports), Status.LOST) && book(sql, payment, reports, event.reportedAt());
+        Long storedMinor = Objects.requireNonNull(find(reports, event.status())).getAmountMinor();
+        if (event.amount() != null
+                && !Objects.equals(storedMinor, event.amount().minor())) {
+            Outflows.readAgain(sql, payment);
+        }
+        return booked;
     }
 
     /**

@@ -32,7 +32,7 @@ record ComparedDispute(
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
-            return mayBeOurs && sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED)
+            return mayBeOurs && (isTaken() || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
@@ -40,7 +40,8 @@ record ComparedDispute(
             return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
-            return here.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
+            boolean isTakenTwice = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED) > 1;
+            return isTakenTwice || here.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
         }
