@@ -471,6 +471,8 @@ CREATE TABLE refund_approvals (
     operator VARCHAR(128) NOT NULL,
     reason   VARCHAR(500) NULL,
     at       DATETIME(6)  NOT NULL,
+    -- The id of the payment's newest other refund that the approver was shown, or 0. NULL for a rejection.
+    newest_shown BIGINT   NULL,
     CONSTRAINT pk_refund_approvals PRIMARY KEY (id),
     CONSTRAINT uk_refund_approvals_once UNIQUE (job_id, digest),
     CONSTRAINT ck_refund_approvals_decision CHECK (decision IN ('approved', 'rejected'))

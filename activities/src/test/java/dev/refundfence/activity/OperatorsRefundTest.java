@@ -72,6 +72,15 @@ class OperatorsRefundTest extends ReadablePayment {
     }
 
     @Test
+    void a_request_that_is_dated_before_the_approval_but_was_not_shown_stops_the_operators_refund() {
+        long operators = books.askAsOperator(3_000);
+        long shops = books.accept(3_000);
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 1 MINUTE WHERE id = " + shops);
+
+        assertThat(List.of(turn(shops), turn(operators))).containsExactly("succeeded", "manual_review");
+    }
+
+    @Test
     void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
         assertThat(books.accept(3_000)).as("refused").isZero();

@@ -125,6 +125,21 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
+    void money_that_closes_a_smaller_debt_stays_a_case_for_the_rest() {
+        long first = failed();
+        long second = books.accept(2_000);
+        turn(second);
+        store.rows.sendsWereBegun(second, "2 HOUR");
+        refundInDashboard();
+        closeWithNewestSuspect(first);
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 5_000L, true);
+
+        closeWithNewestSuspect(second);
+
+        assertThat(books.cases()).contains("paid_twice");
+    }
+
+    @Test
     void an_equal_total_causes_a_read_while_our_refund_is_pending() {
         pends = true;
         turn(books.accept(3_000));

@@ -97,7 +97,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             String facts = overtaken.stream().map(Refund::id).toList() + " " + money(last);
             return Optional.of(new Case(CaseReason.PAID_TWICE, last.id(), outflow.id(), last.amountMinor(), facts));
         }
-        if (outflow.pays() != null && !isMadeByHand(outflow)) {
+        if (outflow.pays() != null && !mayBeMadeByHand(outflow)) {
             return Optional.empty();
         }
         // Such a transfer names no debt, and may be recorded long after it was made.
@@ -129,8 +129,14 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         List<Outflow> paid = confirmedFor(refund);
         return outflow.learntAt().isBefore(paidAt(refund))
                 && !paid.contains(outflow)
-                && paid.stream().anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || isMadeByHand(money))
+                && paid.stream().anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || mayBeMadeByHand(money))
                 && books.suspects(refund).wouldStopSend(outflow);
+    }
+
+    /** Money under the key of a send that has failed may be somebody else's too. */
+    private boolean mayBeMadeByHand(Outflow outflow) {
+        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
+        return own != null && outflow.kind() == Kind.REFUND && !own.explains(outflow, books.counted(outflow));
     }
 
     /** Whether it is a provider's refund that pays one of ours, but is not what we sent. */
@@ -197,9 +203,11 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 || booking == null
                 || outflow.pays() != null
                 || leftBeforeArrival(outflow, refund);
-        // Money that has closed another refund is accounted for, unless it has also paid or closed a retry of this one.
+        // Money that has closed other refunds is accounted for up to their sum, unless it has also paid or closed a
+        // retry of this one.
         Refund retry = outflow.pays() == null ? null : books.find(outflow.pays());
         boolean mayBeForAnother = booking == null
+                && books.counted(outflow) <= Math.max(debtsClosedBy(outflow), retry == null ? 0 : retry.amountMinor())
                 && books.paying(refund).isEmpty()
                 && (retry == null || closedInSpiteOf(retry).noneMatch(refund::equals));
         return overlaps

@@ -114,6 +114,13 @@ public record OutflowStatus(
                 doubt == null ? new Doubt(says, refutable, now, 0, null, false) : doubt.and(says, refutable));
     }
 
+    /** After a file's line about a dispute. Where the provider has proven the loss, the line may be a further amount, so a look-up is due. */
+    public OutflowStatus chargedBackAgain(Instant now) {
+        return state == State.CONFIRMED && proven != null && doubt == null
+                ? hinted(Status.UNKNOWN, true, false, now)
+                : this;
+    }
+
     /**
      * After a proof. A failure beats a success in any order, unless the provider executes failed refunds again.
      *

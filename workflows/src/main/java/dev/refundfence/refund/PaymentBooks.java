@@ -22,7 +22,7 @@ public final class PaymentBooks {
     /**
      * A refund, which says what became of an order.
      *
-     * @param approvedAt when an approver allowed it, who saw the payment's other refunds; null if none has
+     * @param newestShown the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
@@ -35,7 +35,7 @@ public final class PaymentBooks {
             String operationKey,
             long amountMinor,
             Instant acceptedAt,
-            @Nullable Instant approvedAt,
+            @Nullable Long newestShown,
             RefundState state,
             boolean byOperator,
             boolean sent,

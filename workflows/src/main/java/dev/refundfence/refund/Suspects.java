@@ -134,7 +134,8 @@ public final class Suspects {
         boolean yields = other.byOperator()
                 || books.mayReplaceAnother(refund)
                 || (refund.sent() && other.amountMinor() == refund.amountMinor());
-        return PaymentBooks.isBefore(refund.approvedAt(), other.acceptedAt()) && (mayBePaid || !yields);
+        Long shown = refund.newestShown();
+        return shown != null && shown < other.id() && (mayBePaid || !yields);
     }
 
     private boolean isAlsoOwed(Refund other) {

@@ -253,6 +253,7 @@ public final class EvidenceInbox {
                 outflow.set(OutflowStatus.NONE);
             }
             outflow.learn(chargeback, origin, null);
+            outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
             boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();
             if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {

@@ -259,7 +259,7 @@ public final class FencedCalls {
             observe(refund, result, result.reply(), late);
         }
         // What was booked meanwhile may turn out not to be our send.
-        if (late && (notSent != null || outcome instanceof ProviderOutcome.Declined)) {
+        if ((notSent != null || outcome instanceof ProviderOutcome.Declined) && (late || refund.hasOutflows())) {
             Balances.recount(refund.sql, refund.row.getScope(), refund.row.getPaymentId());
         }
         return late ? Stored.LATE : Stored.IN_TIME;

@@ -217,7 +217,11 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        if (!outflow.learn(paid, origin, row)) {
+        // A stored success may be older than the proof that the refund is pending again.
+        boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING
+                && !(refund.history().lastOutcome() instanceof ProviderOutcome.Succeeded);
+        if (!outflow.learn(
+                paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
             throw new PaysAnotherException();
         }
         outflow.bookAs(row, refund.now());

@@ -16,7 +16,6 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Balances {
 
-    // A rejection closes the refund, so the newest decision about an open one is an approval.
-    private static final Field<Instant> APPROVED_AT = DSL.field(DSL.select(DSL.max(REFUND_APPROVALS.AT))
+    private static final Field<Long> NEWEST_SHOWN = DSL.field(DSL.select(DSL.max(REFUND_APPROVALS.NEWEST_SHOWN))
                     .from(REFUND_APPROVALS)
                     .where(REFUND_APPROVALS.JOB_ID.eq(REFUND_JOBS.ID)))
-            .as("approved_at");
+            .as("newest_shown");
 
     // Null if no send was begun.
     private static final Field<Boolean> TURNED_AWAY = DSL.field(
@@ -51,7 +49,7 @@ public final class Balances {
             .as("turned_away");
 
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
-            APPROVED_AT,
+            NEWEST_SHOWN,
             TURNED_AWAY,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
@@ -282,7 +280,7 @@ public final class Balances {
                 row.getOperationKey(),
                 row.getAmountMinor(),
                 row.getCreatedAt(),
-                selected.get(APPROVED_AT),
+                selected.get(NEWEST_SHOWN),
                 state,
                 row.getRequestedBy() != null,
                 row.getFirstSentAt() != null,

@@ -198,7 +198,10 @@ public final class Approvals {
             if (!digest.equals(shownDigest(orderDigest(refund), outside, others))) {
                 return Answer.CHANGED;
             }
-            insert(refund, new Decided(Holds.APPROVED, operator, null, orderDigest(refund), refund.now()));
+            insert(
+                    refund,
+                    new Decided(Holds.APPROVED, operator, null, orderDigest(refund), refund.now()),
+                    others.newestId());
             Holds.update(refund);
             boolean isOverLimit = refund.row.getRequestedBy() != null
                     && limits.count(refund.sql, Jobs.request(refund.row), refund.now()) != null;
@@ -215,7 +218,7 @@ public final class Approvals {
             if (!Cancellations.isCancellable(refund)) {
                 return Answer.IN_PROGRESS;
             }
-            insert(refund, new Decided(REJECTED, operator, reason, orderDigest(refund), refund.now()));
+            insert(refund, new Decided(REJECTED, operator, reason, orderDigest(refund), refund.now()), null);
             refund.row.setFailureCode(REJECTED);
             Transitions.apply(refund, Cause.CANCELLED, operator, REJECTED + ": " + reason);
             return Answer.APPLIED;
@@ -252,7 +255,7 @@ public final class Approvals {
         return Holds.digest(refund.row, refund.history().providerPaymentId());
     }
 
-    private static void insert(LockedRefund refund, Decided decided) {
+    private static void insert(LockedRefund refund, Decided decided, @Nullable Long newestShown) {
         refund.sql
                 .insertInto(REFUND_APPROVALS)
                 .set(REFUND_APPROVALS.JOB_ID, refund.row.getId())
@@ -260,6 +263,7 @@ public final class Approvals {
                 .set(REFUND_APPROVALS.DIGEST, decided.digest())
                 .set(REFUND_APPROVALS.OPERATOR, decided.operator())
                 .set(REFUND_APPROVALS.REASON, decided.reason())
+                .set(REFUND_APPROVALS.NEWEST_SHOWN, newestShown)
                 .set(REFUND_APPROVALS.AT, decided.at())
                 .execute();
         Kind kind = decided.decision().equals(REJECTED) ? Kind.REJECT_REFUND : Kind.APPROVE_REFUND;

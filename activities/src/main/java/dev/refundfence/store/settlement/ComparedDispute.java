@@ -74,9 +74,10 @@ record ComparedDispute(
     private boolean isTaken() {
         Instant taken = last(Status.CHARGEBACK);
         Instant back = last(Status.CHARGEBACK_REVERSED);
-        return taken != null && back != null && !taken.equals(back)
-                ? taken.isAfter(back)
-                : entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+        if (taken != null && back != null && !taken.equals(back)) {
+            return taken.isAfter(back);
+        }
+        return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
     }
 
     /** Null if there is no such line, or one has no date. */
