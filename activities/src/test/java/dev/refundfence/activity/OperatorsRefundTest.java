@@ -81,6 +81,14 @@ class OperatorsRefundTest extends ReadablePayment {
     }
 
     @Test
+    void a_request_of_another_amount_goes_to_review_while_an_operators_refund_is_under_way() {
+        pends = true;
+        turn(books.askAsOperator(3_500));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
     void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
         assertThat(books.accept(3_000)).as("refused").isZero();

@@ -140,6 +140,24 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
+    void booking_another_amount_under_our_key_waits_for_an_unanswered_send() {
+        refusal = new ProviderOutcome.Unknown("timed out");
+        long job = books.accept(3_000);
+        turn(job);
+        var byHand = provider.make(store.rows.job(job).getProviderKey(), 2_000);
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+        books.lookUp();
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'amount_mismatch', next_run_at = NULL WHERE id = "
+                        + job);
+
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(byHand.id, 2_000L)))
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.TOO_EARLY));
+    }
+
+    @Test
     void an_equal_total_causes_a_read_while_our_refund_is_pending() {
         pends = true;
         turn(books.accept(3_000));

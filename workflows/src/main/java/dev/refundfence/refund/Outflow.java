@@ -123,7 +123,7 @@ public record Outflow(
 
     /** Whether we had heard of it, or the provider had made it, before that time. */
     public boolean leftBefore(Instant time) {
-        return PaymentBooks.isBefore(countedAt, time) || PaymentBooks.isBefore(madeBy, time);
+        return isBefore(countedAt, time) || isBefore(madeBy, time);
     }
 
     /** Whether operators have dismissed it, and the provider has since said something that is not looked up yet. */
@@ -167,5 +167,9 @@ public record Outflow(
     public String describe() {
         String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+    }
+
+    static boolean isBefore(@Nullable Instant time, Instant than) {
+        return time != null && time.isBefore(than);
     }
 }

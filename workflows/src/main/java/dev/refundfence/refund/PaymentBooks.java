@@ -63,6 +63,11 @@ public final class PaymentBooks {
                     && countedMinor == amountMinor;
         }
 
+        /** Whether it is still open, or succeeded only after that time. */
+        boolean wasUnderWayAt(Instant time) {
+            return !state.isClosed() || (booking != null && booking.at().isAfter(time));
+        }
+
         /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
         boolean mayBeAskedAgain() {
             return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
@@ -218,18 +223,19 @@ public final class PaymentBooks {
 
     /**
      * Whether {@code other} may be another request for the refund's debt. That is any later one. For an operator's refund it is also
-     * one that followed an unpaid or deferred request. For a caller's it is also an operator's of the same amount, which the caller
-     * cannot know of.
+     * one that followed an unpaid or deferred request. For a caller's it is also an operator's of the same amount, or one that had
+     * not succeeded yet, which the caller cannot know of.
      */
     boolean mayRepeat(Refund refund, Refund other) {
         if (other.id() >= refund.id()) {
             return other.id() > refund.id();
         }
         return refund.byOperator()
-                ? isBefore(deferredAt, other.acceptedAt())
+                ? Outflow.isBefore(deferredAt, other.acceptedAt())
                         || refunds.values().stream()
                                 .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())
-                : other.byOperator() && other.amountMinor() == refund.amountMinor();
+                : other.byOperator()
+                        && (other.amountMinor() == refund.amountMinor() || other.wasUnderWayAt(refund.acceptedAt()));
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -390,9 +396,5 @@ public final class PaymentBooks {
     // Thousands of false lines in a file must not overflow a sum.
     private static long plus(long sum, long minor) {
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
-    }
-
-    static boolean isBefore(@Nullable Instant time, Instant than) {
-        return time != null && time.isBefore(than);
     }
 }

@@ -73,7 +73,7 @@ public final class Suspects {
                 .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
                         && outflow.isConfirmed()
                         && outflow.status().proven() != ReportedRefund.Status.PENDING
-                        && !PaymentBooks.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
+                        && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
     /** The suspects that do not count, because operators have dismissed them against the provider's last proof. */
@@ -131,9 +131,7 @@ public final class Suspects {
         }
         // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
         // one.
-        boolean yields = other.byOperator()
-                || books.mayReplaceAnother(refund)
-                || (refund.sent() && other.amountMinor() == refund.amountMinor());
+        boolean yields = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
         Long shown = refund.newestShown();
         return shown != null && shown < other.id() && (mayBePaid || !yields);
     }

@@ -17,6 +17,8 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentHint;
 import dev.refundfence.refund.ReportedRefund;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -232,7 +234,28 @@ final class StripeBody {
     Dispute dispute(@Nullable Instant reportedAt) {
         return isCharge() || paymentIds().isEmpty() || !ID.matcher(string("id")).matches()
                 ? null
-                : new Dispute(string("id"), paymentIds(), disputeStatus(), amount(), reportedAt);
+                : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmount(), reportedAt);
+    }
+
+    /**
+     * A dispute that is partly won ends as lost, and its second balance transaction gives that part back. Those are in the account's
+     * currency, so only their ratio is used.
+     */
+    private @Nullable Money disputedAmount() {
+        Money disputed = amount();
+        JsonNode moves = json.path("balance_transactions");
+        if (disputed == null || disputeStatus() != Dispute.Status.LOST || moves.size() != 2) {
+            return disputed;
+        }
+        BigDecimal first = BigDecimal.valueOf(moves.path(0).path("amount").longValue());
+        BigDecimal second = BigDecimal.valueOf(moves.path(1).path("amount").longValue());
+        BigDecimal taken = first.min(second).negate();
+        BigDecimal back = first.max(second);
+        if (back.signum() <= 0 || back.compareTo(taken) >= 0) {
+            return disputed;
+        }
+        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(taken.subtract(back));
+        return new Money(lost.divide(taken, 0, RoundingMode.UP).longValueExact(), disputed.currency());
     }
 
     /** Whether this dispute is only an inquiry. That takes no money, and a refund is the usual way to end it. */

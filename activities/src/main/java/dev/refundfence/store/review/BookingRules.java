@@ -104,11 +104,13 @@ record BookingRules(Situation situation) {
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether the provider has named it in answer to our own key. */
+    /** Whether the provider has named it in answer to our own key. One of another amount may be made by hand, beside our send. */
     boolean answersOurSend(Details details) {
         return situation.own(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
-                        && !outflow.source().isRefutable());
+                        && !outflow.source().isRefutable()
+                        && (outflow.source() == Outflow.Source.SEND
+                                || situation.ordered().equals(outflow.amount())));
     }
 
     private @Nullable OutflowsRecord booked(Details details) {

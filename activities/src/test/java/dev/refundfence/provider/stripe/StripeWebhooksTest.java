@@ -265,6 +265,26 @@ class StripeWebhooksTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "-5000,2000,3000",
+        "2000,-5000,3000",
+        "-5500,2200,3000",
+        "-5000,5000,5000",
+        "-5000,-100,5000",
+        "-5000,null,5000"
+    })
+    void a_lost_dispute_counts_without_the_part_that_came_back(String first, String second, long lost) {
+        String dispute = """
+                {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
+                "balance_transactions":[{"amount":%s},{"amount":%s}]}""".formatted(first, second);
+
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.funds_reinstated", dispute)))
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Disputed.class,
+                        read -> assertThat(read.dispute().amount()).isEqualTo(new Money(lost, "EUR")));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"0", "-5", "1.5", "\"7\"", "99999999999999999999"})
     void a_dispute_with_an_unusable_amount_has_none(String amount) {
         String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
