@@ -96,7 +96,8 @@ class StripeIT {
         // The refusal causes a read of the payment, which may prove the refund before its own look-up does.
         assertThat(shop.attempts("resent"))
                 .startsWith("send unknown", "reconcile not_found", "send declined")
-                .doesNotContain("send succeeded");
+                .filteredOn(StripeIT::isSend)
+                .containsExactly("send unknown", "send declined");
     }
 
     @Test
@@ -108,7 +109,12 @@ class StripeIT {
         asks("most");
 
         assertThat(end("most")).isEqualTo(PAID_ONCE);
-        assertThat(shop.attempts("most")).contains("send declined").doesNotContain("send succeeded");
+        assertThat(shop.attempts("most")).filteredOn(StripeIT::isSend).endsWith("send declined");
+    }
+
+    // A claim that made no call is null.
+    private static boolean isSend(String attempt) {
+        return attempt != null && attempt.startsWith("send ");
     }
 
     // Otherwise the read before the resend would find the refund.
