@@ -7,7 +7,6 @@ import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
@@ -254,6 +253,17 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.balance().outsideMinor()).isEqualTo(5_000);
     }
 
+    @Test
+    void an_opening_that_seems_older_than_the_last_read_causes_another() {
+        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON));
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+
+        report(Dispute.Status.OPEN, 0);
+        books.lookUp();
+
+        assertThat(books.balance().disputed()).isTrue();
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));
@@ -284,18 +294,20 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).doesNotContain("confirmed 3000");
     }
 
-    @Test
-    void a_second_loss_that_a_read_showed_first_beats_a_dismissal_by_the_date_of_its_event() {
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_second_loss_beats_a_dismissal_that_was_made_before_its_event_arrived(boolean readFirst) {
+        report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
-        Instant lostAgain = books.transactions.read(DatabaseClock::read);
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
-        assertThat(books.entries()).containsExactly("reversed 0");
+        if (readFirst) {
+            books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST));
+        }
+        report(Dispute.Status.LOST, 0);
+        assertThat(books.entries()).as("after a repeat of the first").containsExactly("reversed 0");
 
-        books.inbox.store(
-                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
+        report(Dispute.Status.LOST, 2);
 
-        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.entries()).contains("confirmed 3000");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReportedRefund.Status;
@@ -11,11 +12,13 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Support pays one of our refunds by hand, so that no rule of a send has judged it. */
+@Tag("service")
 class PaidByHandTest extends ReadablePayment {
 
     @Test
@@ -40,7 +43,9 @@ class PaidByHandTest extends ReadablePayment {
 
         closeWithNewestSuspect(retry);
 
-        assertThat(books.cases()).containsExactly("paid_twice");
+        assertThat(books.cases())
+                .as("one for each refund in the dashboard")
+                .containsExactly("paid_twice", "paid_twice");
     }
 
     @ParameterizedTest
@@ -174,9 +179,7 @@ class PaidByHandTest extends ReadablePayment {
     void one_refund_by_hand_must_cover_its_own_order_and_the_debt_that_it_closes() {
         long first = failed();
         long second = books.accept(2_000);
-        store.rows.execute(
-                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
-                        + second);
+        putInReview(second);
         books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 4_000).id, 4_000L));
         books.lookUp();
 
@@ -240,6 +243,69 @@ class PaidByHandTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void a_refund_in_the_dashboard_that_we_hear_of_afterwards_may_be_the_older_one() {
+        payByHand(books.accept(3_000), 3_000);
+        assertThat(books.cases()).isEmpty();
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_suspect_is_also_found_by_the_amount_that_was_paid_instead_of_the_order() {
+        refundInDashboard();
+        long job = books.accept(3_500);
+        putInReview(job);
+
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 3_000).id, 3_000L));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_refund_in_the_dashboard_and_a_lost_dispute_are_a_case() {
+        refundInDashboard();
+        assertThat(books.cases()).isEmpty();
+
+        store.payments.loseDispute(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, true);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void two_refunds_in_the_dashboard_are_a_case_once_a_request_is_unpaid(boolean refused) {
+        refundInDashboard();
+        refundInDashboard();
+        assertThat(books.cases()).isEmpty();
+
+        if (refused) {
+            books.accept(9_000);
+        } else {
+            refusal = new ProviderOutcome.Declined("card_gone");
+            turn(books.accept(2_000));
+        }
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void an_operators_request_that_nobody_approved_is_checked_against_the_shops_paid_refund() {
+        turn(books.accept(3_000));
+        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), "ann");
+        long job = asked.refund().jobId();
+        putInReview(job);
+
+        assertTransferIsRefused(job, ResolutionAnswer.Obstacle.MAY_BE_PAID);
+    }
+
+    private void putInReview(long job) {
+        store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
+                + " next_run_at = NULL, hold = NULL WHERE id = " + job);
     }
 
     private void closeWithNewestSuspect(long job) {

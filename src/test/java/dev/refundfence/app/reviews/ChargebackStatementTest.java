@@ -144,6 +144,15 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void chargeback_and_reversal_that_name_no_payment_cancel_out_only_by_their_dates() {
+        String header = HEADER.replace("payment_intent_id", "other");
+        String back = row("txn_back", "dispute_reversal", "du_", "47.00");
+
+        assertThat(differences(fixture.as("ann").bring("cards", header + back + chargeback(2))))
+                .containsExactly("chargeback open");
+    }
+
+    @Test
     void two_chargebacks_without_a_reversal_are_more_than_one_loss() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cases of one payment. Pure. */
-record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<Answer> answers) {
+record CaseRules(
+        PaymentBooks books, Money captured, @Nullable Instant deferredAt, List<Refund> refunds, List<Answer> answers) {
 
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
@@ -97,20 +98,41 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
             String facts = overtaken.stream().map(Refund::id).toList() + " " + money(last);
             return Optional.of(new Case(CaseReason.PAID_TWICE, last.id(), outflow.id(), last.amountMinor(), facts));
         }
-        if (outflow.pays() != null && !mayBeMadeByHand(outflow)) {
-            return Optional.empty();
-        }
-        // Such a transfer names no debt, and may be recorded long after it was made.
-        boolean hasTransfer = books.outflows().stream()
-                .filter(other -> other.kind() == Kind.TRANSFER && other.isConfirmed() && other.pays() == null)
-                .filter(other -> answers.stream()
-                        .noneMatch(answer -> !answer.paid()
+        boolean isRepeated = (outflow.pays() == null || mayBeMadeByHand(outflow))
+                && books.outflows().stream().anyMatch(other -> mayRepeat(outflow, other));
+        return isRepeated
+                ? Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)))
+                : Optional.empty();
+    }
+
+    /** Whether money that we did not send may be for the same debt as {@code other}, which names none. Only one of a pair is the repeat. */
+    private boolean mayRepeat(Outflow outflow, Outflow other) {
+        if (!other.isConfirmed()
+                || other.pays() != null
+                || answers.stream()
+                        .anyMatch(answer -> !answer.paid()
                                 && Objects.equals(outflow.pays(), answer.refundId())
-                                && answer.knew(other)))
-                .anyMatch(other -> outflow.kind() != Kind.TRANSFER || other.id() < outflow.id());
-        return !hasTransfer
-                ? Optional.empty()
-                : Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)));
+                                && answer.knew(other))) {
+            return false;
+        }
+        // A transfer may be recorded long after it was made.
+        if (other.kind() == Kind.TRANSFER) {
+            return outflow.kind() != Kind.TRANSFER || other.id() < outflow.id();
+        }
+        // A customer may ask support and the bank at once, and one who is left unpaid may ask either twice.
+        return other.id() < outflow.id()
+                && isRefundOrLoss(other)
+                && isRefundOrLoss(outflow)
+                && (other.kind() != outflow.kind() || hasUnpaidRequest());
+    }
+
+    private boolean hasUnpaidRequest() {
+        return deferredAt != null || refunds.stream().anyMatch(refund -> refund.endedUnpaid() && !refund.isToldPaid());
+    }
+
+    private static boolean isRefundOrLoss(Outflow outflow) {
+        return outflow.pays() == null
+                && (outflow.kind() == Kind.REFUND || (outflow.kind() == Kind.DISPUTE && !isPending(outflow)));
     }
 
     /** When it was booked or closed with other money; else when it was accepted. */
@@ -126,11 +148,16 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** Whether the outflow would have stopped the refund's send, and the refund was paid without one. */
     private boolean wasPaidInSpiteOf(Outflow outflow, Refund refund) {
-        List<Outflow> paid = confirmedFor(refund);
         return outflow.learntAt().isBefore(paidAt(refund))
-                && !paid.contains(outflow)
-                && paid.stream().anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || mayBeMadeByHand(money))
+                && !confirmedFor(refund).contains(outflow)
+                && isPaidWithoutSend(refund)
                 && books.suspects(refund).wouldStopSend(outflow);
+    }
+
+    /** Whether no read of the payment and no rule of a send came before its money left. */
+    private boolean isPaidWithoutSend(Refund refund) {
+        return confirmedFor(refund).stream()
+                .anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || mayBeMadeByHand(money));
     }
 
     /** Money under the key of a send that has failed may be somebody else's too. */
@@ -198,10 +225,12 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
         Booking booking = refund.booking();
         // A dispute takes weeks, and a transfer may be recorded long after it was made.
         // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
+        // Money that we hear of after a refund by hand may be older than that.
         boolean overlaps = outflow.kind() == Kind.DISPUTE
                 || outflow.kind() == Kind.TRANSFER
                 || booking == null
                 || outflow.pays() != null
+                || isPaidWithoutSend(refund)
                 || leftBeforeArrival(outflow, refund);
         // Money that has closed other refunds is accounted for up to their sum, unless it has also paid or closed a
         // retry of this one.

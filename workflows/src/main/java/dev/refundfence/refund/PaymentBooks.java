@@ -223,15 +223,16 @@ public final class PaymentBooks {
 
     /**
      * Whether {@code other} may be another request for the refund's debt. That is any later one. For an operator's refund it is also
-     * one that followed an unpaid or deferred request. For a caller's it is also an operator's of the same amount, or one that had
-     * not succeeded yet, which the caller cannot know of.
+     * one that followed an unpaid or deferred request, and any if no approver was shown them. For a caller's it is also an
+     * operator's of the same amount, or one that had not succeeded yet, which the caller cannot know of.
      */
     boolean mayRepeat(Refund refund, Refund other) {
         if (other.id() >= refund.id()) {
             return other.id() > refund.id();
         }
         return refund.byOperator()
-                ? Outflow.isBefore(deferredAt, other.acceptedAt())
+                ? refund.newestShown() == null
+                        || Outflow.isBefore(deferredAt, other.acceptedAt())
                         || refunds.values().stream()
                                 .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())
                 : other.byOperator()
@@ -371,7 +372,7 @@ public final class PaymentBooks {
     }
 
     private CaseRules caseRules() {
-        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
+        return new CaseRules(this, captured, deferredAt, List.copyOf(refunds.values()), answers);
     }
 
     /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */
@@ -393,8 +394,7 @@ public final class PaymentBooks {
         return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, PaymentBooks::plus);
     }
 
-    // Thousands of false lines in a file must not overflow a sum.
     private static long plus(long sum, long minor) {
-        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
+        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR); // Thousands of false lines must not overflow it.
     }
 }

@@ -38,6 +38,7 @@ public final class Suspects {
                 .filter(outflow -> mayBeRepeated
                         || books.isBookedButPending(outflow)
                         || books.counted(outflow) == refund.amountMinor()
+                        || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.learntAt().isBefore(firstAsked))
                 .toList();
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disputes {
     // Keeps a caller from taking the place of a provider's report, whose ids have no colon.
-    private static final String OF_CALLER = "caller:";
+    static final String OF_CALLER = "caller:";
 
     private Disputes() {}
 
@@ -51,7 +51,7 @@ public final class Disputes {
 
     /**
      * A read may have shown this loss before its event came. The event may still be the newer of the two, so another amount
-     * causes a read. And only its date tells that it is newer than the operators' dismissal.
+     * causes a read. It may also be a second loss, which operators did not see when they dismissed the first.
      */
     private static boolean storeOvertaken(DSLContext sql, Payment.At at, Dispute event) {
         PaymentsRecord payment = lock(sql, at);
@@ -60,7 +60,17 @@ public final class Disputes {
         }
         List<DisputeReportsRecord> reports =
                 Objects.requireNonNull(reports(sql, at).get(event.id()));
-        boolean booked = is(deciding(reports), Status.LOST) && book(sql, payment, reports, event.reportedAt());
+        boolean isNews = event.reportedAt() != null
+                && 1
+                        == sql.update(DISPUTE_REPORTS)
+                                .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
+                                .where(sameStatus(at, event))
+                                .and(DISPUTE_REPORTS
+                                        .EVENT_AT
+                                        .isNull()
+                                        .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
+                                .execute();
+        boolean booked = is(deciding(reports), Status.LOST) && book(sql, payment, reports, isNews);
         Long storedMinor = Objects.requireNonNull(find(reports, event.status())).getAmountMinor();
         if (event.amount() != null
                 && !Objects.equals(storedMinor, event.amount().minor())) {
@@ -69,61 +79,8 @@ public final class Disputes {
         return booked;
     }
 
-    /**
-     * Stores a loss that the payment's caller reports. A repeat may be a second loss of the same dispute, so it is a hint. It may also
-     * be late and find the flag of a newer dispute, so only the first report, or one of a higher amount, clears that.
-     */
-    static void storeCallersLoss(
-            Transactions transactions, Payment payment, String disputeId, Money lost, boolean clearsFlag) {
-        Payment.At at = payment.at();
-        String id = OF_CALLER + disputeId;
-        var loss = new Dispute(id, List.of(at.providerPaymentId()), Status.LOST, lost, null);
-        try {
-            transactions.write(sql -> {
-                insert(sql, at, loss, false);
-                return clearsFlag && clearFlag(sql, at);
-            });
-        } catch (DuplicateKeyException repeated) {
-            repeatCallersLoss(transactions, payment, id, lost, clearsFlag);
-        }
-    }
-
-    private static boolean clearFlag(DSLContext sql, Payment.At at) {
-        return sql.update(PAYMENTS)
-                        .set(PAYMENTS.DISPUTED, false)
-                        .where(Balances.is(at))
-                        .execute()
-                == 1;
-    }
-
-    private static void repeatCallersLoss(
-            Transactions transactions, Payment payment, String id, Money lost, boolean clearsFlag) {
-        Payment.At at = payment.at();
-        var origin = new Origin(at.provider(), at.account(), Outflow.Source.CALLER, Origin.Grade.HINT, false);
-        transactions.write(sql -> {
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(
-                    sql,
-                    origin,
-                    Outflow.Kind.DISPUTE,
-                    reference(id, payment.scope().value(), payment.paymentId()));
-            Money booked = outflow.outflow().amount();
-            if (booked != null && booked.minor() < lost.minor()) {
-                outflow.setAmount(lost);
-                if (clearsFlag) {
-                    clearFlag(sql, at);
-                }
-            }
-            if (!outflow.outflow().counts()) {
-                outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
-            }
-            boolean changed = outflow.save();
-            outflow.recount();
-            return changed;
-        });
-    }
-
     /** A caller's ids are unique only within a payment. */
-    private static String reference(String disputeId, String scope, String paymentId) {
+    static String reference(String disputeId, String scope, String paymentId) {
         return disputeId.startsWith(OF_CALLER) ? disputeId + "@" + scope + "/" + paymentId : disputeId;
     }
 
@@ -137,7 +94,7 @@ public final class Disputes {
         }
     }
 
-    private static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
+    static boolean insert(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
         // Locked first, so that two reports about one payment take turns.
         lock(sql, at);
         List<DisputeReportsRecord> earlier =
@@ -148,11 +105,13 @@ public final class Disputes {
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
         report.setReportedAt(reportedAt);
+        if (!shown) {
+            report.setEventAt(reportedAt);
+        }
         // A dispute can be lost, won and lost again, so each status keeps its newest report.
         int renewed = sql.update(DISPUTE_REPORTS)
                 .set(report)
-                .where(ofPayment(at), DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
-                .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()))
+                .where(sameStatus(at, dispute))
                 .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
                 .execute();
         if (renewed == 0) {
@@ -202,7 +161,7 @@ public final class Disputes {
         if (is(deciding(reports), dispute.status())) {
             // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
             boolean isNews = isResult && (changed || !shown || status == Status.WON);
-            moved = book(sql, payment, reports, isNews ? latestTime(deciding(reports)) : null);
+            moved = book(sql, payment, reports, isNews);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
@@ -250,7 +209,7 @@ public final class Disputes {
         if (!disputes.isEmpty()) {
             PaymentsRecord payment = sql.fetchSingle(PAYMENTS, Balances.is(at));
             flag(sql, payment, disputes, false);
-            disputes.forEach(reports -> book(sql, payment, reports, null));
+            disputes.forEach(reports -> book(sql, payment, reports, false));
             // Only a read can tell whether such an old result is the last word.
             if (disputes.stream().anyMatch(reports -> !is(deciding(reports), Status.OPEN))) {
                 Outflows.readAgain(sql, payment);
@@ -276,10 +235,10 @@ public final class Disputes {
      * Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it.
      * Returns whether that has changed.
      *
-     * @param newsAt the time of a new result; null if there is none. It beats an earlier decision of operators
+     * @param isNews whether a result has just been reported. A loss then beats any decision of operators, and a win an earlier one
      */
     private static boolean book(
-            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, @Nullable Instant newsAt) {
+            DSLContext sql, PaymentsRecord payment, List<DisputeReportsRecord> reports, boolean isNews) {
         DisputeReportsRecord deciding = deciding(reports);
         boolean ofCaller = deciding.getDisputeId().startsWith(OF_CALLER);
         String reference = reference(deciding.getDisputeId(), payment.getScope(), payment.getPaymentId());
@@ -299,7 +258,8 @@ public final class Disputes {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
-        if (was.status().overruled() && newsAt != null && decidedAt != null && newsAt.isAfter(decidedAt)) {
+        boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
+        if (was.status().overruled() && isNews && (isLater || is(deciding, Status.LOST))) {
             outflow.set(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().doubt()));
         }
@@ -317,6 +277,12 @@ public final class Disputes {
             doubtCallersLosses(sql, payment);
         }
         return changed;
+    }
+
+    private static Condition sameStatus(Payment.At payment, Dispute dispute) {
+        return ofPayment(payment)
+                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(dispute.id()))
+                .and(DISPUTE_REPORTS.STATUS.eq(dispute.status().word()));
     }
 
     private static Condition ofPayment(Payment.At payment) {

@@ -176,7 +176,7 @@ public final class Payments {
             Money lost = lostMinor == null
                     ? payment.captured()
                     : new Money(lostMinor, payment.captured().currency());
-            Disputes.storeCallersLoss(transactions, payment, disputeId, lost, clearsFlag);
+            CallersLosses.store(transactions, payment, disputeId, lost, clearsFlag);
         });
     }
 

@@ -32,7 +32,11 @@ record ComparedDispute(
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
-            return mayBeOurs && (isTaken() || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
+            // Without dates, the reversal may be that of an earlier chargeback in a file that is missing.
+            Instant taken = last(Status.CHARGEBACK);
+            Instant back = last(Status.CHARGEBACK_REVERSED);
+            boolean isBack = taken != null && back != null && back.isAfter(taken);
+            return mayBeOurs && (!isBack || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
