@@ -166,7 +166,8 @@ CREATE TABLE payments (
     disputed            BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
     -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
-    deferred_at         DATETIME(6)  NULL,
+    -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
+    first_refused_at    DATETIME(6)  NULL,
     -- The part of outside_minor that nobody has confirmed yet.
     reported_minor      BIGINT       NOT NULL DEFAULT 0,
     -- How many of its outflows are not plain, or may turn out not to be (PaymentBooks). While there are none, a send reads no outflow.

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the cases of one payment. Pure. */
 record CaseRules(
-        PaymentBooks books, Money captured, @Nullable Instant deferredAt, List<Refund> refunds, List<Answer> answers) {
+        PaymentBooks books,
+        Money captured,
+        @Nullable Instant firstRefusedAt,
+        List<Refund> refunds,
+        List<Answer> answers) {
 
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
@@ -127,7 +131,8 @@ record CaseRules(
     }
 
     private boolean hasUnpaidRequest() {
-        return deferredAt != null || refunds.stream().anyMatch(refund -> refund.endedUnpaid() && !refund.isToldPaid());
+        return firstRefusedAt != null
+                || refunds.stream().anyMatch(refund -> refund.endedUnpaid() && !refund.isToldPaid());
     }
 
     private static boolean isRefundOrLoss(Outflow outflow) {

@@ -138,7 +138,7 @@ public final class PaymentBooks {
             @Nullable Instant since) {}
 
     private final Money captured;
-    private final @Nullable Instant deferredAt;
+    private final @Nullable Instant firstRefusedAt;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
     private final List<Answer> answers;
@@ -147,16 +147,16 @@ public final class PaymentBooks {
     /**
      * Each list has the oldest first.
      *
-     * @param deferredAt when a request of the caller was first refused, stored or not; null if none was
+     * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
      */
     public PaymentBooks(
             Money captured,
-            @Nullable Instant deferredAt,
+            @Nullable Instant firstRefusedAt,
             List<Refund> refunds,
             List<Outflow> outflows,
             List<Answer> answers) {
         this.captured = captured;
-        this.deferredAt = deferredAt;
+        this.firstRefusedAt = firstRefusedAt;
         this.outflows = List.copyOf(outflows);
         this.answers = List.copyOf(answers);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
@@ -213,17 +213,17 @@ public final class PaymentBooks {
         return isBooked(outflow) && outflow.status().proven() == ReportedRefund.Status.PENDING;
     }
 
-    /** Whether an operator may have asked for the debt of an unpaid or deferred request, before or after that one, for which the caller may ask again too. */
+    /** Whether an operator may have asked for the debt of an unpaid request, before or after that one, for which the caller may ask again too. */
     boolean mayReplaceAnother(Refund refund) {
         return refund.byOperator()
-                && (deferredAt != null
+                && (firstRefusedAt != null
                         || refunds.values().stream()
                                 .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
     }
 
     /**
      * Whether {@code other} may be another request for the refund's debt. That is any later one. For an operator's refund it is also
-     * one that followed an unpaid or deferred request, and any if no approver was shown them. For a caller's it is also an
+     * one that followed an unpaid request, and any if no approver was shown them. For a caller's it is also an
      * operator's of the same amount, or one that had not succeeded yet, which the caller cannot know of.
      */
     boolean mayRepeat(Refund refund, Refund other) {
@@ -232,7 +232,7 @@ public final class PaymentBooks {
         }
         return refund.byOperator()
                 ? refund.newestShown() == null
-                        || Outflow.isBefore(deferredAt, other.acceptedAt())
+                        || Outflow.isBefore(firstRefusedAt, other.acceptedAt())
                         || refunds.values().stream()
                                 .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())
                 : other.byOperator()
@@ -353,7 +353,7 @@ public final class PaymentBooks {
         List<Answer> owed = answers.stream()
                 .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
                 .toList();
-        return new Suspects(this, List.copyOf(refunds.values()), refund, owed, deferredAt);
+        return new Suspects(this, List.copyOf(refunds.values()), refund, owed, firstRefusedAt);
     }
 
     /** All that a person must decide, except refunds in review. */
@@ -372,7 +372,7 @@ public final class PaymentBooks {
     }
 
     private CaseRules caseRules() {
-        return new CaseRules(this, captured, deferredAt, List.copyOf(refunds.values()), answers);
+        return new CaseRules(this, captured, firstRefusedAt, List.copyOf(refunds.values()), answers);
     }
 
     /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */

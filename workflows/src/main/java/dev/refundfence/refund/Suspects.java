@@ -17,15 +17,20 @@ public final class Suspects {
     private final List<Refund> refunds;
     private final Refund refund;
     private final List<Answer> owed;
-    private final @Nullable Instant deferredAt;
+    private final @Nullable Instant firstRefusedAt;
 
     /** {@code owed}: this refund's answers "both are owed". */
-    Suspects(PaymentBooks books, List<Refund> refunds, Refund refund, List<Answer> owed, @Nullable Instant deferredAt) {
+    Suspects(
+            PaymentBooks books,
+            List<Refund> refunds,
+            Refund refund,
+            List<Answer> owed,
+            @Nullable Instant firstRefusedAt) {
         this.books = books;
         this.refunds = refunds;
         this.refund = refund;
         this.owed = owed;
-        this.deferredAt = deferredAt;
+        this.firstRefusedAt = firstRefusedAt;
     }
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
@@ -52,7 +57,7 @@ public final class Suspects {
     /** When this refund's debt may first have been asked for. */
     private Instant firstAsked() {
         return Stream.concat(
-                        Stream.ofNullable(deferredAt),
+                        Stream.ofNullable(firstRefusedAt),
                         refunds.stream()
                                 .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))

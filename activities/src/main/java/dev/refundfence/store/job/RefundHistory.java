@@ -63,7 +63,7 @@ public record RefundHistory(
             SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
                     AS has_outflows, s.changed_at,
-                (p.deferred_at IS NOT NULL
+                (p.first_refused_at IS NOT NULL
                     OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                         WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
                     OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)

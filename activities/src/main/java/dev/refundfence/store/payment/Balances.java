@@ -190,8 +190,8 @@ public final class Balances {
     /** Stores the time of the caller's first refused request, which changes what is a case. Returns whether this is the first. */
     public static boolean noteRefusal(DSLContext sql, String scope, String paymentId) {
         boolean first = sql.update(PAYMENTS)
-                        .set(PAYMENTS.DEFERRED_AT, DatabaseClock.NOW)
-                        .where(is(scope, paymentId), PAYMENTS.DEFERRED_AT.isNull())
+                        .set(PAYMENTS.FIRST_REFUSED_AT, DatabaseClock.NOW)
+                        .where(is(scope, paymentId), PAYMENTS.FIRST_REFUSED_AT.isNull())
                         .execute()
                 == 1;
         if (first && lock(sql, scope, paymentId).getIrregularOutflows() > 0) {
@@ -259,7 +259,7 @@ public final class Balances {
                         PaymentsRecord::getPaymentId,
                         payment -> new PaymentBooks(
                                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
-                                payment.getDeferredAt(),
+                                payment.getFirstRefusedAt(),
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()))));
