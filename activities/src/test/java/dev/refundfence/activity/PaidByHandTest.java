@@ -303,6 +303,17 @@ class PaidByHandTest extends ReadablePayment {
         assertTransferIsRefused(job, ResolutionAnswer.Obstacle.MAY_BE_PAID);
     }
 
+    @Test
+    void an_operators_request_that_is_being_paid_by_hand_stops_the_shops_of_any_amount() {
+        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), "ann");
+        var byHand = provider.make(asked.providerKey(), 3_000);
+        byHand.status = Status.PENDING;
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(turn(books.accept(2_999))).isEqualTo("manual_review");
+    }
+
     private void putInReview(long job) {
         store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
                 + " next_run_at = NULL, hold = NULL WHERE id = " + job);
