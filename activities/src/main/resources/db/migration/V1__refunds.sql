@@ -299,6 +299,8 @@ CREATE TABLE dispute_reports (
     CONSTRAINT ck_dispute_reports_status CHECK (status IN ('open', 'won', 'lost'))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
+CREATE INDEX ix_dispute_reports_dispute ON dispute_reports (dispute_id);
+
 
 -- Evidence ----------------------------------------------------------------------------------------------------------
 

@@ -264,6 +264,19 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.balance().disputed()).isTrue();
     }
 
+    @Test
+    void a_chargeback_that_names_no_payment_counts_for_the_one_whose_dispute_was_won() {
+        report(Dispute.Status.WON, 0);
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.inbox.storeChargeback(
+                new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, provider.name, false, false),
+                new ReportedRefund("dp", List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

@@ -153,6 +153,15 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void partly_won_dispute_agrees_with_a_loss_of_the_rest() throws SQLException {
+        register(false);
+        report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
+
+        assertThat(differences(bring(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "20.00"))))
+                .isEmpty();
+    }
+
+    @Test
     void two_chargebacks_without_a_reversal_are_more_than_one_loss() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id; at most 255 characters
  * @param providerPaymentIds none, one or two ids of its payment, each in the form in which a payment is registered
  * @param amount null if unknown; an amount outside 1 to {@link Money#MAX_MINOR} becomes null
- * @param madeBy a time, by the provider's clock, by which it had made the refund; null if unknown
+ * @param madeBy a time, by the provider's clock, by which it had made the refund, rounded down to its precision; null if unknown
  */
 public record ReportedRefund(
         String providerRefundId,

@@ -128,7 +128,8 @@ public final class Suspects {
     }
 
     private boolean stopsSend(Refund other) {
-        boolean mayBePaid = other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
+        boolean mayBePaid =
+                other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
         if (!refund.byOperator()) {
             return other.byOperator() && mayBePaid;
         }

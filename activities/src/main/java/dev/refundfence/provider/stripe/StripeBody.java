@@ -238,23 +238,25 @@ final class StripeBody {
     }
 
     /**
-     * A dispute that is partly won ends as lost, and its second balance transaction gives that part back. Those are in the account's
+     * A dispute that is partly won ends as lost, and a further balance transaction gives that part back. Those are in the account's
      * currency, so only their ratio is used.
      */
     private @Nullable Money disputedAmount() {
         Money disputed = amount();
-        JsonNode moves = json.path("balance_transactions");
-        if (disputed == null || disputeStatus() != Dispute.Status.LOST || moves.size() != 2) {
+        BigDecimal taken = BigDecimal.ZERO;
+        BigDecimal kept = BigDecimal.ZERO;
+        for (JsonNode move : json.path("balance_transactions")) {
+            BigDecimal out = BigDecimal.valueOf(move.path("amount").longValue()).negate();
+            taken = taken.max(out);
+            kept = kept.add(out);
+        }
+        if (disputed == null
+                || disputeStatus() != Dispute.Status.LOST
+                || kept.signum() <= 0
+                || kept.compareTo(taken) >= 0) {
             return disputed;
         }
-        BigDecimal first = BigDecimal.valueOf(moves.path(0).path("amount").longValue());
-        BigDecimal second = BigDecimal.valueOf(moves.path(1).path("amount").longValue());
-        BigDecimal taken = first.min(second).negate();
-        BigDecimal back = first.max(second);
-        if (back.signum() <= 0 || back.compareTo(taken) >= 0) {
-            return disputed;
-        }
-        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(taken.subtract(back));
+        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(kept);
         return new Money(lost.divide(taken, 0, RoundingMode.UP).longValueExact(), disputed.currency());
     }
 

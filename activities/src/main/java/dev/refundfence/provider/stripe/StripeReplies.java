@@ -93,8 +93,8 @@ final class StripeReplies {
         if (refund == null) {
             return null;
         }
-        // Stripe tells only the second.
-        Instant madeBy = refund.madeAt() == null ? null : refund.madeAt().plusMillis(999);
+        // Stripe tells only the second. Its start is taken, so that a refund in the second of our booking is a case.
+        Instant madeBy = refund.madeAt();
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(refund.providerKey(), refund.id()),

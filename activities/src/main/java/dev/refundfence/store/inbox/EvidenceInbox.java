@@ -252,7 +252,7 @@ public final class EvidenceInbox {
                     && chargeback.status() != ReportedRefund.Status.FAILED) {
                 outflow.set(OutflowStatus.NONE);
             }
-            outflow.learn(chargeback, origin, null);
+            outflow.learn(Disputes.withPayment(sql, origin, chargeback), origin, null);
             outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
             boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();

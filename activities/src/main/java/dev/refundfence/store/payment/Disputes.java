@@ -79,6 +79,21 @@ public final class Disputes {
         return booked;
     }
 
+    /** A file's chargeback, with the payment that the provider has named for that dispute if the file names none. */
+    public static ReportedRefund withPayment(DSLContext sql, Origin origin, ReportedRefund line) {
+        if (!line.providerPaymentIds().isEmpty()) {
+            return line;
+        }
+        List<String> ids = sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                .from(DISPUTE_REPORTS)
+                .where(DISPUTE_REPORTS.PROVIDER.eq(origin.provider()))
+                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(origin.account()))
+                .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
+                .limit(2)
+                .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
+        return new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status());
+    }
+
     /** A caller's ids are unique only within a payment. */
     static String reference(String disputeId, String scope, String paymentId) {
         return disputeId.startsWith(OF_CALLER) ? disputeId + "@" + scope + "/" + paymentId : disputeId;

@@ -1,5 +1,6 @@
 package dev.refundfence.store.settlement;
 
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.SettlementLine;
@@ -39,6 +40,9 @@ record ComparedDispute(
             return mayBeOurs && (!isBack || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
+        }
+        if (outflow.isConfirmed() && isPartlyBack(inBooks.amount())) {
+            return null;
         }
         if (!isTaken()) {
             return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
@@ -82,6 +86,14 @@ record ComparedDispute(
             return taken.isAfter(back);
         }
         return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+    }
+
+    /** Whether the files show a reversal, and that just the booked amount is still gone. */
+    private boolean isPartlyBack(Money booked) {
+        long back = sum(Status.CHARGEBACK_REVERSED);
+        return back > 0
+                && sum(Status.CHARGEBACK) - back == booked.minor()
+                && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
 
     /** Null if there is no such line, or one has no date. */

@@ -230,7 +230,7 @@ class StripeGatewayTest {
                             List.of("pi_1", "ch_1"),
                             new Money(1500, "EUR"),
                             ReportedRefund.Status.PENDING,
-                            Instant.ofEpochMilli(1_700_000_000_999L)));
+                            Instant.ofEpochSecond(1_700_000_000)));
             assertThat(stripe.find("re_2").reports())
                     .as("the reply shows another refund")
                     .isEmpty();

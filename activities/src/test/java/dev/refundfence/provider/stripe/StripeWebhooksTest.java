@@ -179,7 +179,7 @@ class StripeWebhooksTest {
                         List.of("pi_1", "ch_1"),
                         new Money(1500, "EUR"),
                         ReportedRefund.Status.UNKNOWN,
-                        Instant.ofEpochMilli(1_700_000_000_999L)));
+                        Instant.ofEpochSecond(1_700_000_000)));
     }
 
     private static PaymentHint hint(Money refunded) {
@@ -266,17 +266,18 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-5000,2000,3000",
-        "2000,-5000,3000",
-        "-5500,2200,3000",
-        "-5000,5000,5000",
-        "-5000,-100,5000",
-        "-5000,null,5000"
+        "-5000 2000,3000",
+        "2000 -5000,3000",
+        "-5500 2200,3000",
+        "-5000 5000,5000",
+        "-5000 -100,5000",
+        "-5000 null,5000",
+        "-5000 5000 -5000 2000,3000"
     })
-    void a_lost_dispute_counts_without_the_part_that_came_back(String first, String second, long lost) {
+    void a_lost_dispute_counts_without_the_part_that_came_back(String moves, long lost) {
         String dispute = """
                 {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
-                "balance_transactions":[{"amount":%s},{"amount":%s}]}""".formatted(first, second);
+                "balance_transactions":[{"amount":%s}]}""".formatted(moves.replace(" ", "},{\"amount\":"));
 
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.funds_reinstated", dispute)))
                 .isInstanceOfSatisfying(
