@@ -84,7 +84,7 @@ record CaseRules(
         return outflow.kind() == Kind.DISPUTE && isPending(outflow);
     }
 
-    /** The case of an outflow that would have stopped a send or a transfer, but came too late for that. */
+    /** The case of an outflow that would have stopped a send or a transfer, but came too late for that, or that may repeat other money outside. */
     private Optional<Case> overlap(Outflow outflow) {
         List<Refund> overtaken = Stream.concat(
                         mayShareADebtWith(outflow).stream()
@@ -159,7 +159,7 @@ record CaseRules(
                 && books.suspects(refund).wouldStopSend(outflow);
     }
 
-    /** Whether no read of the payment and no rule of a send came before its money left. */
+    /** Whether its money may not be that of a send of ours, so that no rule has judged it. */
     private boolean isPaidWithoutSend(Refund refund) {
         return confirmedFor(refund).stream()
                 .anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || mayBeMadeByHand(money));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param assigned whether it was made outside, and an operator has said that it pays that refund
  * @param amount as reported; null if unknown
  * @param watched whether operators have ever decided on it, or closed a refund with it
- * @param madeBy a time by which the provider had made it; null if unknown
+ * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or last succeeded after being pending; null if never
  */

@@ -245,13 +245,17 @@ final class StripeBody {
         Money disputed = amount();
         BigDecimal taken = BigDecimal.ZERO;
         BigDecimal kept = BigDecimal.ZERO;
+        // Counted, because a second chargeback of the whole may have another exchange rate than the first.
+        int unreversed = 0;
         for (JsonNode move : json.path("balance_transactions")) {
             BigDecimal out = BigDecimal.valueOf(move.path("amount").longValue()).negate();
             taken = taken.max(out);
             kept = kept.add(out);
+            unreversed += out.signum();
         }
         if (disputed == null
                 || disputeStatus() != Dispute.Status.LOST
+                || unreversed > 0
                 || kept.signum() <= 0
                 || kept.compareTo(taken) >= 0) {
             return disputed;

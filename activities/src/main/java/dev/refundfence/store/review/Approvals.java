@@ -203,8 +203,10 @@ public final class Approvals {
                     new Decided(Holds.APPROVED, operator, null, orderDigest(refund), refund.now()),
                     others.newestId());
             Holds.update(refund);
-            // What is a case depends on which refunds the approver was shown.
-            Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
+            if (row.getRequestedBy() != null) {
+                // What is a case depends on which refunds the approver was shown.
+                Balances.recount(refund.sql, row.getScope(), row.getPaymentId());
+            }
             boolean isOverLimit = refund.row.getRequestedBy() != null
                     && limits.count(refund.sql, Jobs.request(refund.row), refund.now()) != null;
             return isOverLimit ? Answer.OVER_DAILY_LIMIT : Answer.APPLIED;

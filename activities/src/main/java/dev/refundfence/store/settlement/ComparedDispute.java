@@ -88,10 +88,10 @@ record ComparedDispute(
         return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
     }
 
-    /** Whether the files show a reversal, and that just the booked amount is still gone. */
+    /** Whether the files show a reversal for each chargeback, and that just the booked amount is still gone. */
     private boolean isPartlyBack(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
-        return back > 0
+        return entries(Status.CHARGEBACK) == entries(Status.CHARGEBACK_REVERSED)
                 && sum(Status.CHARGEBACK) - back == booked.minor()
                 && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }

@@ -272,7 +272,8 @@ class StripeWebhooksTest {
         "-5000 5000,5000",
         "-5000 -100,5000",
         "-5000 null,5000",
-        "-5000 5000 -5000 2000,3000"
+        "-5000 5000 -5000 2000,3000",
+        "-5500 5500 -5400,5000"
     })
     void a_lost_dispute_counts_without_the_part_that_came_back(String moves, long lost) {
         String dispute = """
