@@ -50,8 +50,8 @@ final class CallSteps {
         if (!send && setting.keeps(Guard.NO_CALL_OVER_PROOF) && EvidenceRule.hasUnreadProof(world)) {
             return StopReason.UNREAD_EVIDENCE;
         }
-        // No send of ours explains it, so the first one waits until it is confirmed or refuted.
-        if (send && !world.everSent() && world.job.first == FirstOutflow.REPORTED) {
+        // No send of ours explains it, so the next one waits until it is confirmed or refuted.
+        if (send && !world.maySendHavePaid() && world.job.first == FirstOutflow.REPORTED) {
             return StopReason.OUTSIDE_REPORTED;
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {

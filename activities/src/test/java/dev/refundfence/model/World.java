@@ -103,6 +103,16 @@ final class World {
                 && (!setting.contract().storesRefusals || !setting.keeps(Guard.STORED_REFUSAL_IS_FINAL));
     }
 
+    /** Whether a send was begun that was neither turned away nor declined. */
+    boolean maySendHavePaid() {
+        for (AttemptRow row : rows) {
+            if (row.isOpenSend() && row.result != CallOutcome.DECLINED) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether {@code first_sent_at} is set. It stays set whatever the send's result was. */
     boolean everSent() {
         for (AttemptRow row : rows) {
