@@ -277,6 +277,19 @@ class ChangingDisputesTest extends ReadablePayment {
         assertThat(books.entries()).contains("confirmed 3000");
     }
 
+    @Test
+    void a_read_of_a_loss_of_another_amount_beats_a_dismissal() {
+        report(Dispute.Status.LOST, 0);
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        books.inbox.storeShown(
+                StoreFixture.LEDGER,
+                provider.name,
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(2_000, "EUR"), null));
+
+        assertThat(books.entries()).contains("confirmed 2000");
+    }
+
     private void report(Dispute.Status status, int second) {
         books.inbox.store(
                 books.source(), new Dispute("dp", List.of(provider.name), status, THIRTY, START.plusSeconds(second)));

@@ -314,6 +314,17 @@ class PaidByHandTest extends ReadablePayment {
         assertThat(turn(books.accept(2_999))).isEqualTo("manual_review");
     }
 
+    @Test
+    void a_refund_in_the_dashboard_after_an_operators_replacement_is_a_case() {
+        failed();
+        refusal = null;
+        assertThat(turn(books.askAsOperator(3_000))).isEqualTo("succeeded");
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
     private void putInReview(long job) {
         store.rows.execute("UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown',"
                 + " next_run_at = NULL, hold = NULL WHERE id = " + job);

@@ -162,6 +162,20 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void second_chargeback_that_is_only_partly_reversed_stays_open_after_a_win() throws SQLException {
+        register(false);
+        report(Dispute.Status.WON, WHOLE);
+        String lines = chargeback(1)
+                + row("txn_back", "dispute_reversal", "du_", "47.00")
+                + chargeback(2)
+                + row("txn_part", "dispute_reversal", "du_", "20.00");
+        bring(chargeback(1));
+        report(Dispute.Status.WON, WHOLE);
+
+        assertThat(differences(bring(lines))).containsExactly("chargeback open");
+    }
+
+    @Test
     void two_chargebacks_without_a_reversal_are_more_than_one_loss() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);

@@ -231,11 +231,13 @@ record CaseRules(
         // A dispute takes weeks, and a transfer may be recorded long after it was made.
         // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
         // Money that we hear of after a refund by hand may be older than that.
+        // Support may have heard of a failure, but not of the operator's refund that replaced it.
         boolean overlaps = outflow.kind() == Kind.DISPUTE
                 || outflow.kind() == Kind.TRANSFER
                 || booking == null
                 || outflow.pays() != null
                 || isPaidWithoutSend(refund)
+                || books.mayReplaceAnother(refund)
                 || leftBeforeArrival(outflow, refund);
         // Money that has closed other refunds is accounted for up to their sum, unless it has also paid or closed a
         // retry of this one.

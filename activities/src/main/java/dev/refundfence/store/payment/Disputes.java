@@ -274,7 +274,8 @@ public final class Disputes {
         Outflow was = outflow.outflow();
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
-        if (was.status().overruled() && isNews && (isLater || is(deciding, Status.LOST))) {
+        boolean isOtherAmount = !ofCaller && amount != null && !amount.equals(was.amount());
+        if (was.status().overruled() && (is(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
             outflow.set(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().doubt()));
         }

@@ -45,7 +45,7 @@ record ComparedDispute(
             return null;
         }
         if (!isTaken()) {
-            return outflow.counts() ? DifferenceKind.CHARGEBACK : null;
+            return outflow.counts() || isTakenAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
             boolean isTakenTwice = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED) > 1;
@@ -88,6 +88,12 @@ record ComparedDispute(
         return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
     }
 
+    /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
+    private boolean isTakenAgain() {
+        return entries(Status.CHARGEBACK) > 1
+                && (isTaken() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
+    }
+
     /** Whether the files show a reversal for each chargeback, and that just the booked amount is still gone. */
     private boolean isPartlyBack(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
@@ -127,7 +133,7 @@ record ComparedDispute(
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()
-                && !(isTaken() && entries(Status.CHARGEBACK) > 1)
+                && !isTakenAgain()
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }
