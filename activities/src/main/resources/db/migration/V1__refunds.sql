@@ -266,7 +266,8 @@ CREATE TABLE cases (
 CREATE INDEX ix_cases_open ON cases (accepted);
 
 -- What two operators said about a refund and an outflow or a later refund that may have paid the same debt:
--- that it has paid it, or that both are owed. Append-only.
+-- that it has paid it, or that both are owed. If an outflow has paid it, later_job_id is the refund that this outflow
+-- was known to pay then. Append-only.
 CREATE TABLE suspect_answers (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     scope        VARCHAR(64)  NOT NULL,

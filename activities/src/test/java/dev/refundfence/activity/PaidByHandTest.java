@@ -3,8 +3,10 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.StopReason;
@@ -12,6 +14,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -323,6 +326,24 @@ class PaidByHandTest extends ReadablePayment {
         refundInDashboard();
 
         assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void money_that_closed_a_refund_as_outside_and_turns_out_to_be_our_send_is_a_case() {
+        long closed = failed();
+        refusal = new ProviderOutcome.Unknown("timed out");
+        long sent = books.accept(3_000);
+        turn(sent);
+        var made = provider.make(store.rows.job(sent).getProviderKey(), 3_000);
+        books.importLine(new ReportedRefund(made.id, List.of(provider.name), THIRTY, Status.SUCCEEDED));
+        confirm(Outflow.Kind.REFUND);
+        closeWithNewestSuspect(closed);
+
+        books.tell(provider.event(made, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(turn(sent)).isEqualTo("succeeded");
+        assertThat(books.cases()).contains("not_paid_after_all");
     }
 
     private void putInReview(long job) {

@@ -346,7 +346,14 @@ record CaseRules(
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        long booked = books.isBooked(outflow) && isMadeByHand(outflow)
+        // Operators who close a refund with the money of another say that the two are one debt, but only if they knew
+        // whose it is.
+        boolean hasNewOwner = answers.stream()
+                .anyMatch(answer -> answer.paid()
+                        && Objects.equals(answer.outflowId(), outflow.id())
+                        && !Objects.equals(outflow.pays(), answer.refundId())
+                        && !Objects.equals(outflow.pays(), answer.laterRefundId()));
+        long booked = books.isBooked(outflow) && (isMadeByHand(outflow) || hasNewOwner)
                 ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
                 : 0;
         return debts + booked;

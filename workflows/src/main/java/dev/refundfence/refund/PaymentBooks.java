@@ -80,7 +80,7 @@ public final class PaymentBooks {
     /**
      * What two operators have said about a refund and one of its suspects, which is an outflow or a later refund.
      *
-     * @param paid true for "it has paid this refund already", false for "both are owed"
+     * @param paid false for "both are owed"; true for "it has paid this refund", with the refund that it paid then as the later one
      */
     public record Answer(
             long refundId,

@@ -92,7 +92,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.set(other.outflow().status().booked(other.now()));
                 other.save();
-                answer(proposed.row().getOutflowId(), null, true);
+                answer(proposed.row().getOutflowId(), other.outflow().pays(), true);
                 endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
             }
             default -> {
