@@ -265,16 +265,16 @@ CREATE TABLE cases (
 
 CREATE INDEX ix_cases_open ON cases (accepted);
 
--- What two operators said about a refund and an outflow or a later refund that may have paid the same debt:
--- that it has paid it, or that both are owed. If an outflow has paid it, later_job_id is the refund that this outflow
--- was known to pay then. Append-only.
+-- What two operators said about a refund and an outflow or another refund that may have paid the same debt:
+-- that it has paid it, or that both are owed. other_job_id is the other refund that the answer is about, or that they
+-- took for the same debt. Append-only.
 CREATE TABLE suspect_answers (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     scope        VARCHAR(64)  NOT NULL,
     payment_id   VARCHAR(128) NOT NULL,
     job_id       BIGINT       NOT NULL,
     outflow_id   BIGINT       NULL,
-    later_job_id BIGINT       NULL,
+    other_job_id BIGINT       NULL,
     paid         BOOLEAN      NOT NULL,
     at           DATETIME(6)  NOT NULL,
     CONSTRAINT pk_suspect_answers PRIMARY KEY (id)

@@ -58,7 +58,8 @@ class LateMoneyTest extends ReadablePayment {
     void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
         shortfall();
         refundInDashboard();
-        acceptAll();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        acceptCases();
 
         change(1, Status.FAILED);
 
@@ -72,8 +73,7 @@ class LateMoneyTest extends ReadablePayment {
 
         closeAsAlreadyPaid(books.accept(3_000));
 
-        // The second is the retry's own, for the transfer that nobody has answered.
-        assertThat(books.cases()).containsExactly("paid_twice", "paid_twice");
+        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test

@@ -46,9 +46,7 @@ class PaidByHandTest extends ReadablePayment {
 
         closeWithNewestSuspect(retry);
 
-        assertThat(books.cases())
-                .as("one for each refund in the dashboard")
-                .containsExactly("paid_twice", "paid_twice");
+        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @ParameterizedTest

@@ -247,18 +247,15 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_closes_the_case_about_its_suspect() {
+    void a_transfer_after_both_owed_opens_no_case() {
         long job = failed();
         refundInDashboard();
-        long first = store.standing(job).suspects().getFirst().id();
-        books.resolve(job, Resolution.ALREADY_PAID, Details.ofOutflow(first));
-        provider.refunds.getFirst().status = Status.FAILED;
-        refundInDashboard();
-        assertThat(books.cases()).containsExactlyInAnyOrder("not_paid_after_all", "paid_twice");
-
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
 
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
+        assertThat(books.entries()).containsExactly("confirmed 3000", "confirmed 3000");
+        assertThat(books.cases()).isEmpty();
     }
 
     @Test

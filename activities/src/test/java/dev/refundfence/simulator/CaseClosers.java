@@ -39,7 +39,7 @@ record CaseClosers(Truth truth, Desk desk, Operators operators, boolean canAsk) 
             }
         }
         Page page = desk.open(null);
-        // They accept only what no decision can put right: money that has really left twice.
+        // They accept only what no decision can put right: two payouts that are both real.
         return any
                 || page.standing().cases().stream()
                         .filter(open ->

@@ -5,24 +5,19 @@ import dev.refundfence.refund.PaymentBooks.Answer;
 import dev.refundfence.refund.PaymentBooks.Booking;
 import dev.refundfence.refund.PaymentBooks.Case;
 import dev.refundfence.refund.PaymentBooks.Refund;
-import java.time.Instant;
+import dev.refundfence.refund.Payouts.Payout;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cases of one payment. Pure. */
-record CaseRules(
-        PaymentBooks books,
-        Money captured,
-        @Nullable Instant firstRefusedAt,
-        List<Refund> refunds,
-        List<Answer> answers) {
+record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<Answer> answers) {
 
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
@@ -33,18 +28,18 @@ record CaseRules(
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
             }
         }
-        long excess = books.sum(Outflow::isConfirmed) - captured.minor();
         for (Outflow outflow : books.outflows()) {
             boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
             if (proposed || outflow.status().isOverdue()) {
                 CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
-            } else if (excess <= 0 && outflow.isConfirmed() && !isOpenDispute(outflow)) {
-                overlap(outflow).ifPresent(cases::add);
             }
         }
+        long excess = books.sum(Outflow::isConfirmed) - captured.minor();
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
+        } else {
+            new Payouts(books, answers).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
         }
         return cases;
     }
@@ -62,7 +57,7 @@ record CaseRules(
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
-                .map(paid -> paid.id() + " " + paid.amount() + " " + isPending(paid) + " " + debtsClosedBy(paid))
+                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.isPending() + " " + debtsClosedBy(paid))
                 .toList()
                 .toString();
     }
@@ -80,195 +75,34 @@ record CaseRules(
                         .toList();
     }
 
-    private static boolean isOpenDispute(Outflow outflow) {
-        return outflow.kind() == Kind.DISPUTE && isPending(outflow);
-    }
-
-    /** The case of an outflow that would have stopped a send or a transfer, but came too late for that, or that may repeat other money outside. */
-    private Optional<Case> overlap(Outflow outflow) {
-        List<Refund> overtaken = Stream.concat(
-                        mayShareADebtWith(outflow).stream()
-                                .filter(refund -> !outflow.learntAt().isBefore(refund.acceptedAt())),
-                        refunds.stream().filter(refund -> wasPaidInSpiteOf(outflow, refund)))
-                .filter(refund -> refund.isToldPaid()
-                        || (refund.state().isClosed() && !confirmedFor(refund).isEmpty()))
-                .filter(refund -> !areBothOwed(outflow, refund) && hasOvertaken(outflow, refund))
-                .distinct()
-                .sorted(Comparator.comparing(this::paidAt).thenComparingLong(Refund::id))
+    /** An open dispute may still be won, and the money of an open refund is compared when that has ended. */
+    private List<Payout> payouts() {
+        Map<Long, List<Refund>> paid = new HashMap<>();
+        for (Refund refund : refunds) {
+            confirmedFor(refund)
+                    .forEach(outflow -> paid.computeIfAbsent(outflow.id(), id -> new ArrayList<>())
+                            .add(refund));
+        }
+        return books.outflows().stream()
+                .filter(outflow -> outflow.isConfirmed() && !(outflow.kind() == Kind.DISPUTE && outflow.isPending()))
+                .map(outflow -> new Payout(outflow, paid.getOrDefault(outflow.id(), List.of())))
+                .filter(payout -> payout.refunds().stream()
+                        .allMatch(refund -> refund.state().isClosed()))
                 .toList();
-        if (!overtaken.isEmpty()) {
-            // What operators accept for some refunds says nothing about one that is paid later.
-            Refund last = overtaken.getLast();
-            String facts = overtaken.stream().map(Refund::id).toList() + " " + money(last);
-            return Optional.of(new Case(CaseReason.PAID_TWICE, last.id(), outflow.id(), last.amountMinor(), facts));
-        }
-        boolean isRepeated = (outflow.pays() == null || mayBeMadeByHand(outflow))
-                && books.outflows().stream().anyMatch(other -> mayRepeat(outflow, other));
-        return isRepeated
-                ? Optional.of(new Case(CaseReason.PAID_TWICE, null, outflow.id(), books.counted(outflow), money(null)))
-                : Optional.empty();
     }
 
-    /** Whether money that we did not send may be for the same debt as {@code other}, which names none. Only one of a pair is the repeat. */
-    private boolean mayRepeat(Outflow outflow, Outflow other) {
-        if (!other.isConfirmed()
-                || other.pays() != null
-                || answers.stream()
-                        .anyMatch(answer -> !answer.paid()
-                                && Objects.equals(outflow.pays(), answer.refundId())
-                                && answer.knew(other))) {
-            return false;
-        }
-        // A transfer may be recorded long after it was made.
-        if (other.kind() == Kind.TRANSFER) {
-            return outflow.kind() != Kind.TRANSFER || other.id() < outflow.id();
-        }
-        // A customer may ask support and the bank at once, and one who is left unpaid may ask either twice.
-        return other.id() < outflow.id()
-                && isRefundOrLoss(other)
-                && isRefundOrLoss(outflow)
-                && (other.kind() != outflow.kind() || hasUnpaidRequest());
-    }
-
-    private boolean hasUnpaidRequest() {
-        return firstRefusedAt != null
-                || refunds.stream().anyMatch(refund -> refund.endedUnpaid() && !refund.isToldPaid());
-    }
-
-    private static boolean isRefundOrLoss(Outflow outflow) {
-        return outflow.pays() == null
-                && (outflow.kind() == Kind.REFUND || (outflow.kind() == Kind.DISPUTE && !isPending(outflow)));
-    }
-
-    /** When it was booked or closed with other money; else when it was accepted. */
-    private Instant paidAt(Refund refund) {
-        Booking booking = refund.booking();
-        return booking != null
-                ? booking.at()
-                : answers.stream()
-                        .filter(answer -> answer.paid() && answer.refundId() == refund.id())
-                        .map(Answer::at)
-                        .reduce(refund.acceptedAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-    }
-
-    /** Whether the outflow would have stopped the refund's send, and the refund was paid without one. */
-    private boolean wasPaidInSpiteOf(Outflow outflow, Refund refund) {
-        return outflow.learntAt().isBefore(paidAt(refund))
-                && !confirmedFor(refund).contains(outflow)
-                && isPaidWithoutSend(refund)
-                && books.suspects(refund).wouldStopSend(outflow);
-    }
-
-    /** Whether its money may not be that of a send of ours, so that no rule has judged it. */
-    private boolean isPaidWithoutSend(Refund refund) {
-        return confirmedFor(refund).stream()
-                .anyMatch(money -> !Objects.equals(money.pays(), refund.id()) || mayBeMadeByHand(money));
-    }
-
-    /** Money under the key of a send that has failed may be somebody else's too. */
-    private boolean mayBeMadeByHand(Outflow outflow) {
-        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
-        return own != null && outflow.kind() == Kind.REFUND && !own.explains(outflow, books.counted(outflow));
-    }
-
-    /** Whether it is a provider's refund that pays one of ours, but is not what we sent. */
-    private boolean isMadeByHand(Outflow outflow) {
-        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
-        return own != null && outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow));
-    }
-
-    /** The money of a refund that has ended unpaid can be confirmed late, when another request for its debt has been paid. Money that we did not send may be for any debt. */
-    private List<Refund> mayShareADebtWith(Outflow outflow) {
-        Long pays = outflow.pays();
-        if (pays == null) {
-            return refunds;
-        }
-        // The audit also counts books whose refund is missing.
-        Refund own = books.find(pays);
-        if (own == null) {
-            return List.of();
-        }
-        Stream<Refund> others = own.explains(outflow, books.counted(outflow))
-                ? closedInSpiteOf(own)
-                : refunds.stream()
-                        .filter(other -> books.mayRepeat(own, other)
-                                || other.endedUnpaid()
-                                || leftBeforeArrival(outflow, other));
-        return others.filter(other -> other.id() != own.id()).toList();
-    }
-
-    /** Whether operators have said that the outflow's own order and this refund are two debts. That does not cover more than that order. */
-    private boolean areBothOwed(Outflow outflow, Refund refund) {
-        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
-        return own != null
-                && books.counted(outflow) <= own.amountMinor()
-                && (isAlsoOwed(own, refund) || isAlsoOwed(refund, own));
-    }
-
-    /** The refunds that operators have closed with some money, when {@code retry} may have been asked for in their place already. */
-    private Stream<Refund> closedInSpiteOf(Refund retry) {
-        return answers.stream()
-                .filter(answer -> answer.paid() && retry.acceptedAt().isBefore(answer.at()))
-                .map(answer -> books.refund(answer.refundId()))
-                .filter(closed -> closed.paidAnotherWay() && closed.id() != retry.id())
-                .filter(closed -> looksLikeARetry(retry, closed));
-    }
-
-    private static boolean looksLikeARetry(Refund retry, Refund of) {
-        return retry.byOperator() || (of.id() < retry.id() && retry.amountMinor() == of.amountMinor());
-    }
-
-    /** Whether two operators have said that the refund is owed beside the other one, or beside money that has paid that. */
-    private boolean isAlsoOwed(Refund refund, Refund other) {
-        return answers.stream()
-                .filter(answer -> !answer.paid() && answer.refundId() == refund.id())
-                .anyMatch(answer -> Objects.equals(answer.laterRefundId(), other.id())
-                        || confirmedFor(other).stream().anyMatch(answer::knew));
-    }
-
-    private boolean hasOvertaken(Outflow outflow, Refund refund) {
-        Booking booking = refund.booking();
-        // A dispute takes weeks, and a transfer may be recorded long after it was made.
-        // The provider's dashboard shows a refund that was paid another way as unpaid for ever.
-        // Money that we hear of after a refund by hand may be older than that.
-        // Support may have heard of a failure, but not of the operator's refund that replaced it.
-        boolean overlaps = outflow.kind() == Kind.DISPUTE
-                || outflow.kind() == Kind.TRANSFER
-                || booking == null
-                || outflow.pays() != null
-                || isPaidWithoutSend(refund)
-                || books.mayReplaceAnother(refund)
-                || leftBeforeArrival(outflow, refund);
-        // Money that has closed other refunds is accounted for up to their sum, unless it has also paid or closed a
-        // retry of this one.
-        Refund retry = outflow.pays() == null ? null : books.find(outflow.pays());
-        boolean mayBeForAnother = booking == null
-                && books.counted(outflow) <= Math.max(debtsClosedBy(outflow), retry == null ? 0 : retry.amountMinor())
-                && books.paying(refund).isEmpty()
-                && (retry == null || closedInSpiteOf(retry).noneMatch(refund::equals));
-        return overlaps
-                && answers.stream()
-                        .filter(answer -> Objects.equals(answer.outflowId(), outflow.id()))
-                        .filter(answer -> answer.paid() || answer.knew(outflow))
-                        .noneMatch(answer -> answer.refundId() == refund.id()
-                                || (answer.paid()
-                                        && mayBeForAnother
-                                        && isAnotherDebt(books.refund(answer.refundId()), refund)));
-    }
-
-    private boolean isAnotherDebt(Refund other, Refund refund) {
-        return !looksLikeARetry(other, refund) || isAlsoOwed(other, refund) || isAlsoOwed(refund, other);
-    }
-
-    /** Whether the outflow left before the customer had the money of that succeeded refund. */
-    private boolean leftBeforeArrival(Outflow outflow, Refund refund) {
-        Booking booking = refund.booking();
-        return booking != null
-                && (outflow.leftBefore(booking.at())
-                        || books.paying(refund).stream()
-                                .anyMatch(own -> own.isConfirmed()
-                                        && (isPending(own)
-                                                || outflow.leftBefore(Objects.requireNonNull(own.confirmedAt())))));
+    /** The case names the newest refund that may have been paid before. What operators accept says nothing about a further payout. */
+    private Case paidTwice(Payouts.Repeat repeat) {
+        Refund newest = repeat.of().stream()
+                .flatMap(payout -> payout.refunds().stream())
+                .max(Comparator.comparingLong(Refund::id))
+                .orElse(null);
+        return new Case(
+                CaseReason.PAID_TWICE,
+                newest == null ? null : newest.id(),
+                repeat.outflow().id(),
+                newest == null ? books.counted(repeat.outflow()) : newest.amountMinor(),
+                repeat.of().stream().map(payout -> payout.outflow().id()).toList() + " " + money(newest));
     }
 
     @Nullable
@@ -288,13 +122,13 @@ record CaseRules(
             if (!asTold || mayBeMistyped(only)) {
                 return CaseReason.BOOKING_DIFFERS;
             }
-            return isPending(only) ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return only.isPending() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         boolean own = Objects.equals(only.pays(), refund.id());
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || (covers(only) && !isPending(only)) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (covers(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
@@ -312,10 +146,6 @@ record CaseRules(
                 .mapToLong(outflow -> Math.min(books.counted(outflow), told))
                 .sum();
         return Math.max(0, told - paid);
-    }
-
-    private static boolean isPending(Outflow paid) {
-        return paid.status().proven() == ReportedRefund.Status.PENDING;
     }
 
     /** Whether only operators have named it, while the provider names another id for the same refund. */
@@ -346,17 +176,18 @@ record CaseRules(
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        // Operators who close a refund with the money of another say that the two are one debt, but only if they knew
-        // whose it is.
-        boolean hasNewOwner = answers.stream()
-                .anyMatch(answer -> answer.paid()
-                        && Objects.equals(answer.outflowId(), outflow.id())
-                        && !Objects.equals(outflow.pays(), answer.refundId())
-                        && !Objects.equals(outflow.pays(), answer.laterRefundId()));
-        long booked = books.isBooked(outflow) && (isMadeByHand(outflow) || hasNewOwner)
-                ? books.refund(Objects.requireNonNull(outflow.pays())).amountMinor()
-                : 0;
-        return debts + booked;
+        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
+        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isToldPaid() : books.isBooked(outflow))) {
+            return debts;
+        }
+        // Its own refund is a further debt, unless operators have taken that for the one that they closed.
+        boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow)))
+                || answers.stream()
+                        .anyMatch(answer -> answer.paid()
+                                && Objects.equals(answer.outflowId(), outflow.id())
+                                && answer.refundId() != own.id()
+                                && !answer.names(own));
+        return isFurtherDebt ? debts + own.amountMinor() : debts;
     }
 
     /** Its own confirmed outflows, and those that have paid its debt according to two operators. */

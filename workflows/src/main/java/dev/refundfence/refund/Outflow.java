@@ -116,6 +116,11 @@ public record Outflow(
         return state() == State.CONFIRMED;
     }
 
+    /** Whether the provider has last shown it as on its way, or a dispute as open. */
+    boolean isPending() {
+        return status.proven() == ReportedRefund.Status.PENDING;
+    }
+
     /** When we learnt that this money is gone. A dispute that a file shows while it is open is news again when it is lost. */
     Instant learntAt() {
         return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);

@@ -63,9 +63,9 @@ public final class PaymentBooks {
                     && countedMinor == amountMinor;
         }
 
-        /** Whether it is still open, or succeeded only after that time. */
-        boolean wasUnderWayAt(Instant time) {
-            return !state.isClosed() || (booking != null && booking.at().isAfter(time));
+        /** Whether {@code other} may be another request for its debt: a later one, or any if one of the two is an operator's. */
+        boolean mayBeRepeatedBy(Refund other) {
+            return other.id() != id && (other.id() > id || byOperator || other.byOperator());
         }
 
         /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
@@ -78,19 +78,24 @@ public final class PaymentBooks {
     public record Booking(String providerRefundId, Money moved, Instant at) {}
 
     /**
-     * What two operators have said about a refund and one of its suspects, which is an outflow or a later refund.
+     * What two operators have said about a refund and one of its suspects, which is an outflow or another refund.
      *
-     * @param paid false for "both are owed"; true for "it has paid this refund", with the refund that it paid then as the later one
+     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt; null if none
+     * @param paid false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
      */
     public record Answer(
             long refundId,
             @Nullable Long outflowId,
-            @Nullable Long laterRefundId,
+            @Nullable Long otherRefundId,
             boolean paid,
             Instant at) {
         /** Whether it is about that outflow as it is now. One that has begun to count again is new to the operators. */
         boolean knew(Outflow outflow) {
             return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
+        }
+
+        boolean names(Refund other) {
+            return Objects.equals(otherRefundId, other.id());
         }
     }
 
@@ -203,14 +208,14 @@ public final class PaymentBooks {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
                 && refund.explains(outflow, counted(outflow))
-                && !isBookedButPending(outflow)
+                && (refund.booking() == null || (isBooked(outflow) && !outflow.isPending()))
                 && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
     }
 
     /** Whether the caller heard of its success, but the customer does not have it yet and may be paid in another way. */
     boolean isBookedButPending(Outflow outflow) {
-        return isBooked(outflow) && outflow.status().proven() == ReportedRefund.Status.PENDING;
+        return isBooked(outflow) && outflow.isPending();
     }
 
     /** Whether an operator may have asked for the debt of an unpaid request, before or after that one, for which the caller may ask again too. */
@@ -221,22 +226,15 @@ public final class PaymentBooks {
                                 .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
     }
 
-    /**
-     * Whether {@code other} may be another request for the refund's debt. That is any later one. For an operator's refund it is also
-     * one that followed an unpaid request, and any if no approver was shown them. For a caller's it is also an
-     * operator's of the same amount, or one that had not succeeded yet, which the caller cannot know of.
-     */
-    boolean mayRepeat(Refund refund, Refund other) {
-        if (other.id() >= refund.id()) {
-            return other.id() > refund.id();
-        }
-        return refund.byOperator()
-                ? refund.newestShown() == null
-                        || Outflow.isBefore(firstRefusedAt, other.acceptedAt())
-                        || refunds.values().stream()
-                                .anyMatch(first -> first.id() < other.id() && first.mayBeAskedAgain())
-                : other.byOperator()
-                        && (other.amountMinor() == refund.amountMinor() || other.wasUnderWayAt(refund.acceptedAt()));
+    /** Whether any request for the payment is unpaid, so that somebody may pay its debt in another way. */
+    boolean hasUnpaidRequest() {
+        return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeAskedAgain);
+    }
+
+    /** Whether the refund may be the retry of an earlier request. */
+    boolean followsUnpaidRequest(Refund refund) {
+        return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
+                || refunds.values().stream().anyMatch(first -> first.id() < refund.id() && first.mayBeAskedAgain());
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -372,7 +370,7 @@ public final class PaymentBooks {
     }
 
     private CaseRules caseRules() {
-        return new CaseRules(this, captured, firstRefusedAt, List.copyOf(refunds.values()), answers);
+        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
     }
 
     /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */

@@ -39,19 +39,15 @@ public final class Suspects {
         boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
         // A refusal at acceptance is often caused by money that was known by then.
         Instant firstAsked = firstAsked();
+        // The amount of a dispute is the bank's: it can be converted, or returned in part.
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
+                        || outflow.kind() == Outflow.Kind.DISPUTE
                         || books.isBookedButPending(outflow)
                         || books.counted(outflow) == refund.amountMinor()
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.learntAt().isBefore(firstAsked))
                 .toList();
-    }
-
-    /** Whether that outflow, or the refund that it pays, would stop this refund's send. */
-    boolean wouldStopSend(Outflow outflow) {
-        return ofSend().contains(outflow)
-                || overlooked().stream().anyMatch(other -> Objects.equals(outflow.pays(), other.id()));
     }
 
     /** When this refund's debt may first have been asked for. */
@@ -78,7 +74,7 @@ public final class Suspects {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
                         && outflow.isConfirmed()
-                        && outflow.status().proven() != ReportedRefund.Status.PENDING
+                        && !outflow.isPending()
                         && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
@@ -89,9 +85,8 @@ public final class Suspects {
 
     /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */
     public List<Refund> laterRefunds() {
-        List<Refund> replacements = openReplacements();
         return refunds.stream()
-                .filter(other -> books.mayRepeat(refund, other) || replacements.contains(other))
+                .filter(refund::mayBeRepeatedBy)
                 .filter(other -> !other.state().isClosed() || other.isToldPaid())
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
@@ -131,10 +126,15 @@ public final class Suspects {
         boolean mayBePaid =
                 other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
         if (!refund.byOperator()) {
-            return other.byOperator() && mayBePaid;
+            // The caller cannot have known of a refund that had not succeeded when it asked.
+            return other.byOperator()
+                    && mayBePaid
+                    && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
         }
         if (other.id() < refund.id()) {
-            return mayBePaid && !books.mayReplaceAnother(other);
+            return mayBePaid
+                    && !books.mayReplaceAnother(other)
+                    && (refund.newestShown() == null || books.followsUnpaidRequest(other));
         }
         // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
         // one.
@@ -143,7 +143,13 @@ public final class Suspects {
         return shown != null && shown < other.id() && (mayBePaid || !yields);
     }
 
+    /** Whether it is still open, or succeeded only after this refund was accepted. */
+    private boolean wasUnderWay(Refund other) {
+        PaymentBooks.Booking booking = other.booking();
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(refund.acceptedAt()));
+    }
+
     private boolean isAlsoOwed(Refund other) {
-        return owed.stream().anyMatch(answer -> Objects.equals(answer.laterRefundId(), other.id()));
+        return owed.stream().anyMatch(answer -> answer.names(other));
     }
 }

@@ -27,7 +27,7 @@ class SendRulesTest {
             paused, disputed                        | PAUSED              | DISPUTED
             new server, lost after                  | DATABASE_CHANGED    |
             lost after, unapproved, disputed        | DISPUTE_LOST        |
-            lost before                             |                     |
+            lost before                             | REFUNDED_OUTSIDE    |
             unapproved, disputed                    | NOT_APPROVED        | APPROVAL
             disputed, transfer                      | DISPUTED            | DISPUTED
             transfer, exceeded                      | TRANSFER_UNAPPROVED |

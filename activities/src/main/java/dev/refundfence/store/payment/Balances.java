@@ -253,7 +253,7 @@ public final class Balances {
                 .fetchGroups(
                         SUSPECT_ANSWERS.PAYMENT_ID,
                         row -> new PaymentBooks.Answer(
-                                row.getJobId(), row.getOutflowId(), row.getLaterJobId(), row.getPaid(), row.getAt()));
+                                row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,

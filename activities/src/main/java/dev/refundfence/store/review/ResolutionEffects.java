@@ -3,6 +3,7 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
+import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.NextAction;
@@ -92,7 +93,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.set(other.outflow().status().booked(other.now()));
                 other.save();
-                answer(proposed.row().getOutflowId(), other.outflow().pays(), true);
+                answer(proposed.row().getOutflowId(), sameDebt(other.outflow()), true);
                 endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
             }
             default -> {
@@ -145,6 +146,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         }
     }
 
+    /**
+     * The refund that it pays, if closing another refund with it says that the two are one debt. It does not where a debt may have been
+     * paid twice: the operators may then be setting the surplus off against a second debt.
+     */
+    private @Nullable Long sameDebt(Outflow outflow) {
+        PaymentBooks books = rules.situation().books();
+        Long pays = outflow.pays();
+        boolean mayBeSurplus = books.cases().stream()
+                .anyMatch(
+                        open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
+        return pays == null || mayBeSurplus || books.paying(books.refund(pays)).size() > 1 ? null : pays;
+    }
+
     private void answerBothOwed() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
@@ -152,14 +166,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         books.suspects(refund).laterRefunds().forEach(later -> answer(null, later.id(), false));
     }
 
-    private void answer(@Nullable Long outflow, @Nullable Long laterRefund, boolean paid) {
+    private void answer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
         ReviewResolutionsRecord row = proposed.row();
         sql().insertInto(SUSPECT_ANSWERS)
                 .set(SUSPECT_ANSWERS.SCOPE, row.getScope())
                 .set(SUSPECT_ANSWERS.PAYMENT_ID, row.getPaymentId())
                 .set(SUSPECT_ANSWERS.JOB_ID, row.getJobId())
                 .set(SUSPECT_ANSWERS.OUTFLOW_ID, outflow)
-                .set(SUSPECT_ANSWERS.LATER_JOB_ID, laterRefund)
+                .set(SUSPECT_ANSWERS.OTHER_JOB_ID, otherRefund)
                 .set(SUSPECT_ANSWERS.PAID, paid)
                 .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
                 .execute();
