@@ -18,6 +18,25 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("service")
 class HiddenChangesTest extends ReadablePayment {
     @Test
+    void a_slow_reply_of_success_does_not_hide_that_the_refund_is_pending_again() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        var refund = provider.refunds.getFirst();
+        refund.status = Status.SUCCEEDED;
+        duringLookUp = () -> {
+            refund.status = Status.PENDING;
+            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+            books.lookUp();
+        };
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
     void the_report_of_the_dashboard_refund_causes_a_read_that_finds_the_return() {
         long job = books.accept(3_000);
         turn(job);

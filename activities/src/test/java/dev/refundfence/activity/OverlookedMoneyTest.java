@@ -172,10 +172,10 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_dashboard_refund_that_is_reported_after_our_booking_is_a_case_only_if_it_was_made_before() {
+    void a_dashboard_refund_of_another_amount_is_a_case_only_if_it_was_made_before_our_booking() {
         long job = books.accept(3_000);
         turn(job);
-        var later = provider.make(null, 3_000);
+        var later = provider.make(null, 1_000);
         later.madeBy = store.rows.job(job).getClosedAt();
         books.tell(provider.event(later, DashboardProvider.Form.FULL));
         books.lookUp();

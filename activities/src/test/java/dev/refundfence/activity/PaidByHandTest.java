@@ -199,7 +199,7 @@ class PaidByHandTest extends ReadablePayment {
         hint(0);
         books.lookUp();
 
-        payByHand(books.accept(3_000), 3_000);
+        payByHand(books.accept(2_000), 2_000);
 
         assertThat(books.cases()).contains("paid_twice");
     }
@@ -208,7 +208,7 @@ class PaidByHandTest extends ReadablePayment {
     void a_late_webhook_shows_that_it_was_made_before_another_refund_succeeded() {
         long paid = books.accept(3_000);
         turn(paid);
-        var byHand = payByHand(books.accept(3_000), 3_000);
+        var byHand = payByHand(books.accept(2_000), 2_000);
         assertThat(books.cases()).isEmpty();
 
         byHand.madeBy = store.rows.job(paid).getCreatedAt();
@@ -319,7 +319,7 @@ class PaidByHandTest extends ReadablePayment {
     void a_refund_in_the_dashboard_after_an_operators_replacement_is_a_case() {
         failed();
         refusal = null;
-        assertThat(turn(books.askAsOperator(3_000))).isEqualTo("succeeded");
+        assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");
 
         refundInDashboard();
 

@@ -49,6 +49,9 @@ abstract class ReadablePayment {
     /** Runs when a send has been carried out and its reply has not arrived. */
     Runnable duringSend = () -> {};
 
+    /** Runs when a refund's own look-up has been answered and the reply has not arrived. */
+    Runnable duringLookUp = () -> {};
+
     PaymentQuery lastQuery;
     private int reads;
 
@@ -80,6 +83,13 @@ abstract class ReadablePayment {
                     disputes);
             duringRead.run();
             duringRead = () -> {};
+            return result;
+        }
+
+        @Override
+        public ProviderResult lookUp(CallOrder order, ProviderContract.Way way) {
+            ProviderResult result = super.lookUp(order, way);
+            duringLookUp.run();
             return result;
         }
 

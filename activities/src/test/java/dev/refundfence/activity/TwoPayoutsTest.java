@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two payouts of one payment are a case, unless one of a few reasons says that they are two debts. */
@@ -31,6 +32,17 @@ class TwoPayoutsTest extends ReadablePayment {
         apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
 
         assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, [paid_twice]", "500, []"})
+    void a_later_refund_in_the_dashboard_is_a_case_if_it_has_the_amount_of_ours(long minor, String cases) {
+        turn(books.accept(3_000));
+
+        books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.cases()).hasToString(cases);
     }
 
     @Test
@@ -170,9 +182,9 @@ class TwoPayoutsTest extends ReadablePayment {
 
     @Test
     void and_so_does_one_that_the_dashboard_shows_as_failed() {
-        turn(books.accept(3_000));
+        turn(books.accept(3_100));
         refusal = new Declined("card_gone");
-        long operators = books.askAsOperator(3_000);
+        long operators = books.askAsOperator(3_100);
         turn(operators);
         store.rows.sendsWereBegun(operators, "2 HOUR");
         apply(operators, Resolution.ALREADY_PAID, suspect(operators, provider.refunds.getFirst().id));

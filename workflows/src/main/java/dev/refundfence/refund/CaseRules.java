@@ -141,7 +141,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 : refund.amountMinor();
         long paid = Stream.concat(
                         confirmedFor(refund).stream(),
-                        others.stream().filter(other -> other.isConfirmed() && hasKnownAmount(other)))
+                        others.stream().filter(other -> other.isConfirmed() && books.hasKnownAmount(other)))
                 .distinct()
                 .mapToLong(outflow -> Math.min(books.counted(outflow), told))
                 .sum();
@@ -160,12 +160,7 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
 
     /** Whether it is known to be enough for all the refunds that it is said to have paid. */
     private boolean covers(Outflow outflow) {
-        return hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
-    }
-
-    private boolean hasKnownAmount(Outflow outflow) {
-        Money amount = outflow.amount();
-        return amount != null && amount.currency().equals(captured.currency());
+        return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
     }
 
     private long debtsClosedBy(Outflow outflow) {

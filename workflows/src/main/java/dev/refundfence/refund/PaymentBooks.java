@@ -195,12 +195,15 @@ public final class PaymentBooks {
 
     /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
     public long counted(Outflow outflow) {
-        Money amount = outflow.amount();
-        if (amount != null && amount.currency().equals(captured.currency())) {
-            return amount.minor();
+        if (hasKnownAmount(outflow)) {
+            return Objects.requireNonNull(outflow.amount()).minor();
         }
         Refund refund = refunds.get(outflow.pays());
         return refund == null ? captured.minor() : refund.amountMinor();
+    }
+
+    boolean hasKnownAmount(Outflow outflow) {
+        return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
     }
 
     /** Whether it is the only outflow of its refund, and nobody has a reason to pay that debt again. */
@@ -211,11 +214,6 @@ public final class PaymentBooks {
                 && (refund.booking() == null || (isBooked(outflow) && !outflow.isPending()))
                 && !mayReplaceAnother(refund)
                 && paying(refund).size() == 1;
-    }
-
-    /** Whether the caller heard of its success, but the customer does not have it yet and may be paid in another way. */
-    boolean isBookedButPending(Outflow outflow) {
-        return isBooked(outflow) && outflow.isPending();
     }
 
     /** Whether an operator may have asked for the debt of an unpaid request, before or after that one, for which the caller may ask again too. */

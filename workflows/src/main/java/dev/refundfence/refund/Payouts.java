@@ -118,14 +118,20 @@ record Payouts(PaymentBooks books, List<Answer> answers) {
                 && !outflow.leftBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
     }
 
-    /** A dispute takes weeks, and a transfer may be recorded long after it was made, so their dates alone say nothing. */
+    /** Dates alone prove nothing: a dispute takes weeks, a transfer may be recorded late, and our send may have been pending again unseen. */
     private boolean isForAnotherDebt(Payout payout, Payout send) {
         Refund sent = owner(send);
         Outflow outflow = payout.outflow();
         // Support may have heard of a failure, but not of the retry.
+        boolean mayLookUnpaid =
+                send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceAnother(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND
-                ? send.refunds().size() == 1 && !books.followsUnpaidRequest(sent) && !books.mayReplaceAnother(sent)
+                ? !mayLookUnpaid && hasOtherAmount(outflow, sent)
                 : outflow.kind() == Kind.TRANSFER && outflow.pays() != null;
         return isDeliberate && payout.refunds().stream().noneMatch(refund -> refund.mayBeRepeatedBy(sent));
+    }
+
+    private boolean hasOtherAmount(Outflow outflow, Refund sent) {
+        return books.hasKnownAmount(outflow) && books.counted(outflow) != sent.amountMinor();
     }
 }

@@ -43,7 +43,7 @@ public final class Suspects {
         return ofTransfer().stream()
                 .filter(outflow -> mayBeRepeated
                         || outflow.kind() == Outflow.Kind.DISPUTE
-                        || books.isBookedButPending(outflow)
+                        || (books.isBooked(outflow) && outflow.isPending())
                         || books.counted(outflow) == refund.amountMinor()
                         || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
                         || !outflow.learntAt().isBefore(firstAsked))

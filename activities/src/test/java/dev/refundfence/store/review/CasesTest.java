@@ -31,7 +31,7 @@ class CasesTest {
     @Test
     void money_that_left_while_the_refund_was_open_is_a_case_once_the_refund_succeeds() {
         Fence fence = store.sending();
-        desk.outside(desk.paymentOf(fence.jobId()), 1_500, true);
+        desk.outside(desk.paymentOf(fence.jobId()), 500, true);
         assertThat(desk.reasons()).isEmpty();
 
         store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
@@ -52,9 +52,9 @@ class CasesTest {
     }
 
     @Test
-    void after_the_booking_only_a_lost_dispute_is_a_case() {
+    void after_the_booking_a_lost_dispute_is_a_case_but_not_a_refund_of_another_amount() {
         String payment = desk.paymentOf(desk.succeeded());
-        desk.outside(payment, 1_500, true);
+        desk.outside(payment, 500, true);
         desk.dispute(payment, Dispute.Status.OPEN);
         assertThat(desk.reasons()).isEmpty();
 
