@@ -118,6 +118,30 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void dismissal_on_a_payment_that_a_wrong_file_named_does_not_answer_the_right_file() throws SQLException {
+        register(false);
+        try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
+            books.payment("wrong-" + name, "pi_wrong" + name, WHOLE);
+        }
+        bring(chargeback(1).replace("ch_", "ch_wrong").replace("pi_", "pi_wrong"));
+        dismiss();
+
+        long file = bring(chargeback(1));
+
+        assertThat(differences(file)).containsExactly("chargeback open");
+        assertThat(fixture.sql
+                        .sql("SELECT kind FROM outflows WHERE payment_id = ? AND next_look_up_at IS NOT NULL")
+                        .param(name)
+                        .query(String.class)
+                        .list())
+                .as("a read of the right payment is due")
+                .containsExactly("unexplained");
+        report(Dispute.Status.LOST, WHOLE);
+        assertThat(outflow()).startsWith("confirmed 4700");
+        assertThat(differences(file)).isEmpty();
+    }
+
+    @Test
     void chargeback_of_another_payment_is_no_difference_unless_the_file_does_not_name_the_payment() {
         assertThat(differences(bring(chargeback(1)))).isEmpty();
 

@@ -199,10 +199,7 @@ public final class EvidenceInbox {
                         line.amount().toString()));
     }
 
-    /**
-     * Stores, as hints, the refunds that a look-up or the read of a payment has listed. Skips those that the books have already.
-     * Idempotent, also after a {@link CommitUnknownException}.
-     */
+    /** Stores, as hints, the refunds of a provider's list that the books lack. Idempotent, also after a {@link CommitUnknownException}. */
     public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
@@ -256,6 +253,7 @@ public final class EvidenceInbox {
             outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
             boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();
+            Outflows.readOtherPayments(sql, row, chargeback.providerPaymentIds());
             if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
                 Disputes.doubtCallersLosses(sql, Balances.lock(sql, row.getScope(), row.getPaymentId()));
             }

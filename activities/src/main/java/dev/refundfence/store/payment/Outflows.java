@@ -184,6 +184,14 @@ public final class Outflows {
         hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
     }
 
+    /** A file moves no outflow. So if it names a registered payment that is not the outflow's, a read of that payment is due. */
+    public static void readOtherPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+        lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds).stream()
+                .filter(named -> !(named.getScope().equals(row.getScope())
+                        && named.getPaymentId().equals(row.getPaymentId())))
+                .forEach(named -> readAgain(sql, named));
+    }
+
     /** Counts a provider's word about a payment, and makes the read of that payment due. */
     public static void hint(DSLContext sql, Origin origin, PaymentsRecord payment, PaymentHint hint) {
         Money total = hint.refunded();

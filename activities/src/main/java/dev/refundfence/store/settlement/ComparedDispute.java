@@ -41,6 +41,9 @@ record ComparedDispute(
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
+        if (mayBeMisplaced()) {
+            return DifferenceKind.CHARGEBACK;
+        }
         if (outflow.isConfirmed() && isPartlyBack(inBooks.amount())) {
             return null;
         }
@@ -86,6 +89,18 @@ record ComparedDispute(
             return taken.isAfter(back);
         }
         return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+    }
+
+    /** Whether the files name two payments for it, and the provider has not said which is right. */
+    private boolean mayBeMisplaced() {
+        List<List<String>> named = everywhere.stream()
+                .map(SettlementLine::providerPaymentIds)
+                .filter(ids -> !ids.isEmpty())
+                .distinct()
+                .toList();
+        return outflow != null
+                && outflow.status().proven() == null
+                && named.stream().anyMatch(ids -> named.stream().anyMatch(other -> Collections.disjoint(ids, other)));
     }
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
@@ -134,6 +149,7 @@ record ComparedDispute(
         return outflow != null
                 && !outflow.counts()
                 && !isTakenAgain()
+                && !mayBeMisplaced()
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }
