@@ -76,6 +76,20 @@ class TooSmallPayoutTest extends ReadablePayment {
         assertThat(books.cases()).contains("not_paid_after_all");
     }
 
+    @Test
+    void the_accepted_shortfall_opens_again_when_the_rest_is_booked_for_another_refund() {
+        long other = books.accept(1_000);
+        assertThat(turn(other)).isEqualTo("manual_review");
+        var rest = provider.make(null, 1_000);
+        books.tell(provider.event(rest, DashboardProvider.Form.FULL));
+        books.lookUp();
+        acceptCases();
+
+        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(rest.id, null));
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
     private void sendAsAlsoOwed(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);

@@ -57,7 +57,8 @@ record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
-                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.isPending() + " " + debtsClosedBy(paid))
+                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.pays() + " " + paid.isPending() + " "
+                        + debtsClosedBy(paid))
                 .toList()
                 .toString();
     }
