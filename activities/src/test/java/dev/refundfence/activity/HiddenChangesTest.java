@@ -6,8 +6,10 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,41 @@ class HiddenChangesTest extends ReadablePayment {
         };
 
         assertThat(turn(job)).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void nor_does_a_late_webhook_of_the_success_during_a_slow_send() {
+        duringSend = () -> {
+            var refund = provider.refunds.getFirst();
+            var older = provider.event(refund, DashboardProvider.Form.FULL);
+            refund.status = Status.PENDING;
+            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+            books.tell(older);
+        };
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_slow_look_up_that_says_pending_after_the_booking_causes_another() {
+        List<OutflowLookUps.Claim> slow = new ArrayList<>();
+        duringSend = () -> {
+            books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+            long due = books.lookUps.due(StoreFixture.LEDGER, provider.name, 1).getFirst();
+            slow.add(books.lookUps.claim(due, provider.contract()).orElseThrow());
+        };
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        var refund = provider.refunds.getFirst();
+        refund.status = Status.PENDING;
+
+        books.lookUps.writeShown(
+                slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL), provider.contract());
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");

@@ -46,10 +46,15 @@ public record OutflowStatus(
             @Nullable Instant firstDeniedAt,
             boolean overdue) {
 
-        // A hint of a failure is the one that a look-up may lag behind, so no other hint replaces it.
+        // Hints come in any order. A look-up may lag behind one of a failure, so no other hint replaces that.
         private Doubt and(Status also, boolean alsoRefutable) {
             if (says == Status.FAILED && also != Status.FAILED) {
                 return this;
+            }
+            // Any proof of a success would end a doubt that says "succeeded", even a proof that is older than this
+            // hint.
+            if (also == Status.SUCCEEDED) {
+                return new Doubt(says, alsoRefutable && refutable, since, 0, null, overdue);
             }
             return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, null, overdue);
         }

@@ -116,10 +116,13 @@ public final class LockedOutflow {
             status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
         set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
-        // A slow reply may be older than the look-up that showed the refund as pending again.
+        // Where a slow reply and another proof say "pending" and "succeeded", only a new look-up tells which is newer.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
                 || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.CURRENT);
-        if (mayBeSlow && status.proven() == Status.PENDING && told.status() == Status.SUCCEEDED) {
+        boolean disagree = told.status() == Status.SUCCEEDED
+                ? status.proven() == Status.PENDING
+                : told.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.doubt() == null;
+        if (mayBeSlow && disagree) {
             hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
         }
         return true;
