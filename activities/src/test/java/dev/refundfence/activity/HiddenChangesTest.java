@@ -26,11 +26,7 @@ class HiddenChangesTest extends ReadablePayment {
         turn(job);
         var refund = provider.refunds.getFirst();
         refund.status = Status.SUCCEEDED;
-        duringLookUp = () -> {
-            refund.status = Status.PENDING;
-            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
-            books.lookUp();
-        };
+        duringLookUp = () -> refund.status = Status.PENDING;
 
         assertThat(turn(job)).isEqualTo("succeeded");
         books.lookUp();

@@ -98,6 +98,29 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     @Test
+    void and_once_a_request_that_was_open_when_it_left_ends_unpaid() {
+        long first = books.accept(3_000);
+        refundInDashboard();
+        assertThat(turn(first)).isEqualTo("manual_review");
+        assertThat(turn(books.accept(3_100))).isEqualTo("succeeded");
+
+        apply(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_refund_in_the_dashboard_is_a_case_if_only_a_webhook_said_that_ours_was_pending_again() {
+        turn(books.accept(2_900));
+        var ours = provider.refunds.getFirst();
+        books.tell(provider.event("late", ours, Status.PENDING, DashboardProvider.Form.FULL));
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
     void both_owed_covers_no_more_than_the_refunds_order() {
         long first = failed();
         refusal = null;

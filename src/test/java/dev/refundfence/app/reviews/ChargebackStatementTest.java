@@ -120,15 +120,49 @@ class ChargebackStatementTest {
     @Test
     void dismissal_on_a_payment_that_a_wrong_file_named_does_not_answer_the_right_file() throws SQLException {
         register(false);
-        try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
-            books.payment("wrong-" + name, "pi_wrong" + name, WHOLE);
-        }
-        bring(chargeback(1).replace("ch_", "ch_wrong").replace("pi_", "pi_wrong"));
+        bringForWrongPayment();
         dismiss();
 
         long file = bring(chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+    }
+
+    @Test
+    void dismissal_of_a_wrong_amount_does_not_answer_the_right_one_but_a_second_dismissal_lasts() throws SQLException {
+        register(false);
+        bring(chargeback(1).replace("47.00", "0.01"));
+        dismiss();
+
+        assertThat(differences(bring(chargeback(1)))).containsExactly("chargeback open");
+        assertThat(outflow()).isEqualTo("reported 4700 due");
+
+        dismiss();
+        bring(chargeback(1) + "\n");
+        assertThat(outflow()).isEqualTo("reversed 4700");
+    }
+
+    @Test
+    void explanation_of_a_wrong_file_does_not_answer_one_that_names_no_payment() throws SQLException {
+        long wrong = bringForWrongPayment();
+        String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
+                .formatted(name, ours(wrong).getFirst().path("digest").asString());
+        fixture.as("ann").post("/operator/v1/settlements/" + wrong + "/explanations", body);
+        dismiss();
+
+        long file = fixture.as("ann").bring("cards", HEADER.replace("payment_intent_id", "other") + chargeback(1));
+
+        assertThat(differences(file)).containsExactly("chargeback open");
+    }
+
+    @Test
+    void chargeback_that_counts_for_another_payment_causes_a_read_of_the_one_that_is_named() throws SQLException {
+        register(false);
+        bringForWrongPayment();
+
+        long file = bring(chargeback(1));
+
         assertThat(fixture.sql
                         .sql("SELECT kind FROM outflows WHERE payment_id = ? AND next_look_up_at IS NOT NULL")
                         .param(name)
@@ -258,6 +292,13 @@ class ChargebackStatementTest {
                 books.refund(name, "re_" + name, "succeeded", WHOLE, Instant.now());
             }
         }
+    }
+
+    private long bringForWrongPayment() throws SQLException {
+        try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
+            books.payment("wrong-" + name, "pi_wrong" + name, WHOLE);
+        }
+        return bring(chargeback(1).replace("ch_", "ch_wrong").replace("pi_", "pi_wrong"));
     }
 
     private void report(Dispute.Status status, Money amount) {

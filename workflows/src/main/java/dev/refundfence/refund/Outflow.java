@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param watched whether operators have ever decided on it, or closed a refund with it
  * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
- * @param confirmedAt when it was last confirmed, or last succeeded after being pending; null if never
+ * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
  */
 public record Outflow(
         long id,
@@ -141,6 +141,14 @@ public record Outflow(
     boolean mayHaveComeBack() {
         OutflowStatus.Doubt doubt = status.doubt();
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
+    }
+
+    /** Whether it has succeeded, and {@code before} was pending, or was a refund that the provider had put in doubt. */
+    public boolean hasArrivedSince(Outflow before) {
+        OutflowStatus.Doubt doubt = before.status.doubt();
+        boolean wasDoubted = kind == Kind.REFUND && doubt != null && !doubt.refutable() && before.mayHaveComeBack();
+        return status.proven() == ReportedRefund.Status.SUCCEEDED
+                && (before.isPending() || (wasDoubted && !mayHaveComeBack()));
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */

@@ -51,7 +51,7 @@ public final class Suspects {
     }
 
     /** When this refund's debt may first have been asked for. */
-    private Instant firstAsked() {
+    Instant firstAsked() {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
                         refunds.stream()

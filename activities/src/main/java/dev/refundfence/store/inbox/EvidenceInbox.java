@@ -173,7 +173,7 @@ public final class EvidenceInbox {
             Transactions.reportAfterCommit(sql, new MetricEvent.Observed("settlement", false));
         }
         Origin origin = source.origin(Outflow.Source.SETTLEMENT).asHint();
-        // A file moves no outflow from one payment to another, and reverses none. So one recount of each payment is
+        // A file takes no money off a payment's books, by a move or a reversal. So one recount of each payment is
         // enough.
         Map<List<String>, LockedOutflow> changed = new LinkedHashMap<>();
         for (ReportedRefund line : Outflows.addUnmatched(

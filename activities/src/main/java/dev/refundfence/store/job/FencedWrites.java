@@ -217,9 +217,8 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The success may be older than the proof that the refund is pending again.
-        boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING
-                && !isNewestSuccess(refund.history());
+        // The refund may have become pending again while the success was on its way, so one more look-up follows.
+        boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.learn(
                 paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
             throw new PaysAnotherException();
@@ -231,13 +230,6 @@ public final class FencedWrites {
         outflow.recount();
         // Its failure may have been proven before this success arrived.
         EvidenceRule.returnIfUnpaid(refund, "failed");
-    }
-
-    /** Whether this claim's own call has shown the success, and no evidence has arrived since the claim. */
-    private static boolean isNewestSuccess(RefundHistory history) {
-        return history.lastOutcome() instanceof ProviderOutcome.Succeeded
-                && history.unread().values().stream()
-                        .allMatch(history.claims().getLast().call().claimedAt()::isAfter);
     }
 
     /** Counts the replies that were left to this write, and that it does not book. */

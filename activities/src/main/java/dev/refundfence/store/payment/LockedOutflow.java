@@ -145,6 +145,7 @@ public final class LockedOutflow {
                 && !staysPlaced
                 && (!row.getOverruled() || (fromProvider && !outflow().counts()))
                 && (fromProvider
+                        || (onlyPeople && !outflow().counts())
                         || (row.getScope() == null
                                 && (onlyPeople || Outflows.paymentIds(row).isEmpty())))) {
             place(told.providerPaymentIds(), job, fromProvider && job != null && namesAnotherPayment(told, job));
@@ -305,8 +306,7 @@ public final class LockedOutflow {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
-        boolean arrived = was.status().proven() == Status.PENDING && is.status().proven() == Status.SUCCEEDED;
-        if (is.isConfirmed() && (!was.isConfirmed() || isNew || arrived)) {
+        if (is.isConfirmed() && (!was.isConfirmed() || isNew || is.hasArrivedSince(was))) {
             row.setConfirmedAt(now);
         }
         if (was.counts() && !is.counts()) {

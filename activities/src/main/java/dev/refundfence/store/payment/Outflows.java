@@ -184,7 +184,7 @@ public final class Outflows {
         hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
     }
 
-    /** A file moves no outflow. So if it names a registered payment that is not the outflow's, a read of that payment is due. */
+    /** A file moves no outflow that counts. So if it names a registered payment that is not the outflow's, a read of that payment is due. */
     public static void readOtherPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
         lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds).stream()
                 .filter(named -> !(named.getScope().equals(row.getScope())

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ record ComparedDispute(
     /** Null if file and books agree, or the payment is not ours. Each difference is open. */
     @Nullable
     DifferenceKind difference() {
+        if (isContradicted()) {
+            return DifferenceKind.CHARGEBACK;
+        }
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
@@ -40,9 +44,6 @@ record ComparedDispute(
             return mayBeOurs && (!isBack || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
-        }
-        if (mayBeMisplaced()) {
-            return DifferenceKind.CHARGEBACK;
         }
         if (outflow.isConfirmed() && isPartlyBack(inBooks.amount())) {
             return null;
@@ -64,8 +65,10 @@ record ComparedDispute(
      * Those of other payments are among them, because their payment may be registered later.
      */
     List<SettlementLine> evidence() {
-        boolean isDismissed =
-                isSettledAsReversed() && outflow != null && outflow.status().overruled();
+        boolean isDismissed = isSettledAsReversed()
+                && outflow != null
+                && outflow.status().overruled()
+                && !(isContradicted() && hasNewVersion());
         if (isDismissed) {
             // It may have been dismissed as a copy of a loss that the caller has reported, which a reversal puts in
             // doubt.
@@ -91,16 +94,29 @@ record ComparedDispute(
         return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
     }
 
-    /** Whether the files name two payments for it, and the provider has not said which is right. */
-    private boolean mayBeMisplaced() {
-        List<List<String>> named = everywhere.stream()
+    /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
+    private boolean isContradicted() {
+        long payments = everywhere.stream()
+                .filter(line -> line.status() == Status.CHARGEBACK)
                 .map(SettlementLine::providerPaymentIds)
-                .filter(ids -> !ids.isEmpty())
                 .distinct()
-                .toList();
-        return outflow != null
-                && outflow.status().proven() == null
-                && named.stream().anyMatch(ids -> named.stream().anyMatch(other -> Collections.disjoint(ids, other)));
+                .count();
+        return (payments > 1 || versions(everywhere).distinct().count() > entries(Status.CHARGEBACK))
+                && (outflow == null || outflow.status().proven() == null);
+    }
+
+    /** Whether this file describes a chargeback as no other does. */
+    private boolean hasNewVersion() {
+        List<String> own = versions(here).toList();
+        List<String> all = versions(everywhere).toList();
+        return own.stream()
+                .anyMatch(version -> Collections.frequency(own, version) == Collections.frequency(all, version));
+    }
+
+    private static Stream<String> versions(List<SettlementLine> lines) {
+        return lines.stream()
+                .filter(line -> line.status() == Status.CHARGEBACK)
+                .map(line -> line.entry() + " " + line.amount() + " " + line.providerPaymentIds());
     }
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
@@ -149,7 +165,6 @@ record ComparedDispute(
         return outflow != null
                 && !outflow.counts()
                 && !isTakenAgain()
-                && !mayBeMisplaced()
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }

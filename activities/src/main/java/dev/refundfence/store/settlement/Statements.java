@@ -236,7 +236,7 @@ public final class Statements {
             List<SettlementLine> everywhere,
             @Nullable InBooks inBooks) {
         List<String> facts = everywhere.stream()
-                .map(line -> line.status() + " " + line.amount() + " " + line.entry())
+                .map(line -> line.status() + " " + line.amount() + " " + line.entry() + " " + line.providerPaymentIds())
                 .distinct()
                 .sorted()
                 .toList();
