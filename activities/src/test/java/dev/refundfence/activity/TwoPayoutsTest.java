@@ -2,15 +2,21 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ProviderOutcome.Declined;
+import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
+import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -229,6 +235,30 @@ class TwoPayoutsTest extends ReadablePayment {
         comesBack(provider.refunds.getFirst());
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void an_id_that_operators_booked_moves_to_the_payment_that_the_provider_names_without_a_look_up() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        String other = "other-" + provider.name;
+        new Payments(books.transactions)
+                .register(new Payment(
+                        StoreFixture.SHOP, other, new Payment.At(StoreFixture.LEDGER, provider.name, other), THIRTY));
+        apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));
+
+        var told = new ReportedRefund(other, List.of(other), THIRTY, Status.SUCCEEDED);
+        books.tell(new ProviderEvent(
+                other,
+                new ProviderEvent.About(null, other),
+                order -> told.outcome(),
+                new CallResult.Reply("succeeded", THIRTY, "{}"),
+                told));
+
+        assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())
+                .isEqualTo(3_000);
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
     private void comesBack(DashboardProvider.Refund refund) {

@@ -144,6 +144,23 @@ class ChargebackStatementTest {
     }
 
     @Test
+    void reversal_that_names_another_payment_does_not_take_the_chargeback_from_an_unregistered_one() {
+        bring(chargeback(1));
+
+        bring(row("txn_back", "dispute_reversal", "du_", "47.00")
+                .replace("ch_", "ch_wrong")
+                .replace("pi_", "pi_wrong"));
+
+        assertThat(fixture.sql
+                        .sql(
+                                "SELECT CONCAT_WS(' ', provider_payment_id, other_payment_id) FROM outflows WHERE reference = ?")
+                        .param("du_" + name)
+                        .query(String.class)
+                        .single())
+                .contains("pi_" + name);
+    }
+
+    @Test
     void explanation_of_a_wrong_file_does_not_answer_one_that_names_no_payment() throws SQLException {
         long wrong = bringForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"

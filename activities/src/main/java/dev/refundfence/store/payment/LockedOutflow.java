@@ -141,14 +141,11 @@ public final class LockedOutflow {
                 && !onlyPeople
                 && row.getScope() != null
                 && !paymentOf(row).equals(List.of(job.getScope(), job.getPaymentId()));
-        if (names
-                && !staysPlaced
-                && (!row.getOverruled() || (fromProvider && !outflow().counts()))
-                && (fromProvider
-                        || (onlyPeople && !outflow().counts())
-                        || (row.getScope() == null
-                                && (onlyPeople || Outflows.paymentIds(row).isEmpty())))) {
-            place(told.providerPaymentIds(), job, fromProvider && job != null && namesAnotherPayment(told, job));
+        if (names && !staysPlaced && (fromProvider ? providerMayPlace(told) : fileMayPlace(told, onlyPeople))) {
+            boolean idsDecide = fromProvider
+                    && job != null
+                    && Outflows.namesAnotherPayment(sql, row, told, job.getScope(), job.getPaymentId());
+            place(told.providerPaymentIds(), job, idsDecide);
         }
         Money stored = outflow().amount();
         Money amount = told.amount();
@@ -165,13 +162,22 @@ public final class LockedOutflow {
         }
     }
 
-    private boolean namesAnotherPayment(ReportedRefund told, RefundJobsRecord job) {
-        return sql.fetchExists(
-                PAYMENTS,
-                PAYMENTS.PROVIDER.eq(row.getProvider()),
-                PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
-                PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
-                Balances.is(job.getScope(), job.getPaymentId()).not());
+    /** Operators may have booked the id of another payment's refund, which must stop that payment's sends. */
+    private boolean providerMayPlace(ReportedRefund told) {
+        return !row.getOverruled()
+                || !outflow().counts()
+                || (row.getScope() != null
+                        && Outflows.namesAnotherPayment(sql, row, told, row.getScope(), row.getPaymentId()));
+    }
+
+    /** A file takes no money off a registered payment, and its line of a return takes none off any. */
+    private boolean fileMayPlace(ReportedRefund told, boolean onlyPeople) {
+        boolean mayMove =
+                onlyPeople && (!outflow().counts() || (row.getScope() == null && told.status() != Status.FAILED));
+        return mayMove
+                || (!row.getOverruled()
+                        && row.getScope() == null
+                        && Outflows.paymentIds(row).isEmpty());
     }
 
     /** {@code idsDecide}: whether the payment's ids count for more than the refund that the report names. */
@@ -287,7 +293,7 @@ public final class LockedOutflow {
         // It may begin to count for its payment long after we first heard of it.
         if (was.kind() == Outflow.Kind.REFUND) {
             wasMadeBy(before.getHintedAt());
-            wasMadeBy(was.countedAt() == null ? unexplainedSince() : was.countedAt());
+            wasMadeBy(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
         } else if (was.kind() == Outflow.Kind.TRANSFER) {
             wasMadeBy(was.countedAt());
         }
@@ -297,7 +303,7 @@ public final class LockedOutflow {
                 || !was.facts().equals(is.facts())
                 || was.isDismissedButInDoubt() != is.isDismissedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (isEarlier(was, is) && (row.getBookedAt() == null || hasIrregularPayment()))
+                || (isEarlier(was, is) && (row.getBookedAt() == null || Outflows.isPaymentIrregular(sql, row)))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
         // What operators said about it before does not cover another payment or amount.
         boolean isNew = moved
@@ -332,27 +338,10 @@ public final class LockedOutflow {
         return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
     }
 
-    private boolean hasIrregularPayment() {
-        return sql.fetchExists(
-                PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.IRREGULAR_OUTFLOWS.gt(0));
-    }
-
     private void wasMadeBy(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
             row.setMadeBy(time);
         }
-    }
-
-    /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
-    private @Nullable Instant unexplainedSince() {
-        return row.getJobId() != null || row.getScope() == null
-                ? null
-                : sql.fetchValue(
-                        OUTFLOWS.COUNTED_AT,
-                        Outflows.ofPayment(row.getScope(), row.getPaymentId())
-                                .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
-                                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
-                                .and(OUTFLOWS.AMOUNT_MINOR.gt(0L)));
     }
 
     private void publish(Outflow was, Outflow is, boolean moved) {

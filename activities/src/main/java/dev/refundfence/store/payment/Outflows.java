@@ -81,6 +81,34 @@ public final class Outflows {
                 || !of(row).source().isRefutable();
     }
 
+    /** Whether the report names a registered payment of the outflow's account other than this one. */
+    static boolean namesAnotherPayment(
+            DSLContext sql, OutflowsRecord row, ReportedRefund told, String scope, String paymentId) {
+        return sql.fetchExists(
+                PAYMENTS,
+                PAYMENTS.PROVIDER.eq(row.getProvider()),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
+                Balances.is(scope, paymentId).not());
+    }
+
+    static boolean isPaymentIrregular(DSLContext sql, OutflowsRecord row) {
+        return sql.fetchExists(
+                PAYMENTS, Balances.is(row.getScope(), row.getPaymentId()), PAYMENTS.IRREGULAR_OUTFLOWS.gt(0));
+    }
+
+    /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
+    static @Nullable Instant unexplainedSince(DSLContext sql, OutflowsRecord row) {
+        return row.getJobId() != null || row.getScope() == null
+                ? null
+                : sql.fetchValue(
+                        OUTFLOWS.COUNTED_AT,
+                        ofPayment(row.getScope(), row.getPaymentId())
+                                .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
+                                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
+                                .and(OUTFLOWS.AMOUNT_MINOR.gt(0L)));
+    }
+
     /** Whether a file names the payment by one id only. It may be registered under another, which a look-up shows. */
     static boolean mayLackAnId(Outflow.Source source, List<String> providerPaymentIds) {
         return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
