@@ -37,10 +37,9 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                 new Scenario(
                         Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 37),
                         "answers that came too late",
-                        LOOKED_UP),
-                new Scenario(Map.of("do", "answer_502", "every", 23), "\"502\" for what was carried out", LOOKED_UP)));
+                        LOOKED_UP)));
         List<String> single = withOneRefund(orders, payments);
-        if (single.size() >= 4) {
+        if (single.size() >= 5) {
             scenarios.addAll(once(single));
         }
         return scenarios;
@@ -67,7 +66,12 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                                 Map.of("do", "return", "ms", AT_ONCE_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
                         "reply cut, and the money back at once",
-                        "looked up, and never booked: failed"));
+                        "looked up, and never booked: failed"),
+                // A 502 replaces the reply, so at every n-th request it could keep one of the above from happening.
+                new Scenario(
+                        Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
+                        "\"502\" for what was carried out",
+                        LOOKED_UP));
     }
 
     /** The debits with exactly one refund, so that a fault for the debit affects only that refund. */
