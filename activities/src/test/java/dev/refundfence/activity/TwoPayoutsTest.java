@@ -3,6 +3,7 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CallResult;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.ProviderEvent;
@@ -248,16 +249,16 @@ class TwoPayoutsTest extends ReadablePayment {
                         StoreFixture.SHOP, other, new Payment.At(StoreFixture.LEDGER, provider.name, other), THIRTY));
         apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));
 
-        var told = new ReportedRefund(other, List.of(other), THIRTY, Status.SUCCEEDED);
+        var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);
         books.tell(new ProviderEvent(
                 other,
                 new ProviderEvent.About(null, other),
                 order -> told.outcome(),
-                new CallResult.Reply("succeeded", THIRTY, "{}"),
+                new CallResult.Reply("succeeded", told.amount(), "{}"),
                 told));
 
         assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())
-                .isEqualTo(3_000);
+                .isEqualTo(2_000);
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 

@@ -147,6 +147,8 @@ public final class LockedOutflow {
                     && Outflows.namesAnotherPayment(sql, row, told, job.getScope(), job.getPaymentId());
             place(told.providerPaymentIds(), job, idsDecide);
         }
+        // Operators who took it for another payment's refund did not know its amount either.
+        corrects |= fromProvider && row.getOverruled() && !paymentOf(before).equals(paymentOf(row));
         Money stored = outflow().amount();
         Money amount = told.amount();
         boolean mayChange = fromProvider || onlyPeople || (stored != null && !row.getOverruled());
