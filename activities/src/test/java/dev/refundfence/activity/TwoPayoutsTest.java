@@ -262,6 +262,21 @@ class TwoPayoutsTest extends ReadablePayment {
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
+    @Test
+    void a_refund_is_not_closed_with_money_that_is_reported_to_have_come_back() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        DashboardProvider.Refund byHand = provider.refunds.getFirst();
+        byHand.status = Status.FAILED;
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, moneyOutside(job)))
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.MAY_BE_PAID));
+    }
+
     private void comesBack(DashboardProvider.Refund refund) {
         refund.status = Status.FAILED;
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));

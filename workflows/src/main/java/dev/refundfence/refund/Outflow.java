@@ -138,7 +138,7 @@ public record Outflow(
     }
 
     /** Whether it is confirmed, and a hint that no look-up has answered says something else than "succeeded". */
-    boolean mayHaveComeBack() {
+    public boolean mayHaveComeBack() {
         OutflowStatus.Doubt doubt = status.doubt();
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
     }

@@ -112,7 +112,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> booking().answersOurSend(details) ? null : sends().beforeOtherBooking();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
-                first(() -> unpaid(situation.books().paying(situation.refund())), () -> sends().beforeEnd());
+                first(
+                        () -> unpaid(situation.books().paying(situation.refund())),
+                        () -> resolution == Resolution.ALREADY_PAID
+                                ? inDoubt(situation.outflow(details.outflow()))
+                                : null,
+                        () -> sends().beforeEnd());
             case SEND_AGAIN ->
                 first(
                         () -> unpaid(situation.books().paying(situation.refund())),
@@ -201,6 +206,17 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 ? suspects(
                         situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
                 : awaited(awaited.getLast());
+    }
+
+    /** Money that may have come back pays no debt. While no suspect is named, one without a doubt is enough. */
+    private @Nullable Refused inDoubt(@Nullable Outflow named) {
+        List<Outflow> suspects = named == null ? situation.suspects().mayHavePaid() : List.of(named);
+        return suspects.stream().allMatch(Outflow::mayHaveComeBack)
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        suspects.getFirst().describe()
+                                + " may have come back; wait for its look-up, or use confirm_outflow or dismiss_outflow")
+                : null;
     }
 
     private static Refused awaited(Outflow reported) {
