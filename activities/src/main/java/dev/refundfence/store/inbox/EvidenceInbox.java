@@ -253,7 +253,6 @@ public final class EvidenceInbox {
             outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
             boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();
-            Outflows.readOtherPayments(sql, row, chargeback.providerPaymentIds());
             if ((saved || chargeback.status() == ReportedRefund.Status.FAILED) && row.getScope() != null) {
                 Disputes.doubtCallersLosses(sql, Balances.lock(sql, row.getScope(), row.getPaymentId()));
             }

@@ -98,7 +98,12 @@ public final class LockedOutflow {
         }
         if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
             if (status.proven() == null) {
+                List<String> namedBefore = outflow().counts() ? Outflows.paymentIds(row) : List.of();
                 add(told, origin, job);
+                if (refutable) {
+                    Outflows.readIfPassedOver(sql, row, namedBefore);
+                    Outflows.readIfPassedOver(sql, row, told.providerPaymentIds());
+                }
             }
             hint(status.hinted(told.status(), refutable, origin.failureIsFinal(), now));
             return true;
@@ -221,6 +226,10 @@ public final class LockedOutflow {
             payNone();
             row.setScope(payment == null ? null : payment.getScope());
             row.setPaymentId(payment == null ? null : payment.getPaymentId());
+            // As an orphan it only asks for a read. Without an amount it would count as the whole payment.
+            if (payment != null && outflow().kind() == Outflow.Kind.UNEXPLAINED) {
+                setAmount(new Money(0, payment.getCurrency()));
+            }
         }
     }
 

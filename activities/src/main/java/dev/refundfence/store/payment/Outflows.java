@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -212,12 +213,32 @@ public final class Outflows {
         hint(sql, origin, payment, new PaymentHint(List.of(), new Money(0, payment.getCurrency())));
     }
 
-    /** A file moves no outflow that counts. So if it names a registered payment that is not the outflow's, a read of that payment is due. */
-    public static void readOtherPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
-        lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds).stream()
-                .filter(named -> !(named.getScope().equals(row.getScope())
-                        && named.getPaymentId().equals(row.getPaymentId())))
-                .forEach(named -> readAgain(sql, named));
+    /**
+     * An unproven outflow counts on one payment, although reports may name two. If these ids are of a payment that does not have
+     * it, a read of that payment is due: now, or when it is registered.
+     */
+    static void readIfPassedOver(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+        List<PaymentsRecord> named = lockPayments(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
+        named.stream()
+                .filter(payment -> !(payment.getScope().equals(row.getScope())
+                        && payment.getPaymentId().equals(row.getPaymentId())))
+                .forEach(payment -> readAgain(sql, payment));
+        if (named.isEmpty()) {
+            providerPaymentIds.stream()
+                    .filter(id -> !paymentIds(row).contains(id))
+                    .forEach(id -> readOnceRegistered(sql, row, id));
+        }
+    }
+
+    /** Stores unexplained money of no amount as an orphan, which a registration of that payment adopts. */
+    private static void readOnceRegistered(DSLContext sql, OutflowsRecord row, String providerPaymentId) {
+        var origin =
+                new Origin(row.getProvider(), row.getProviderAccount(), Outflow.Source.LOOKUP, Origin.Grade.HINT, true);
+        LockedOutflow unexplained = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, providerPaymentId);
+        unexplained.learn(
+                new ReportedRefund(providerPaymentId, List.of(providerPaymentId), null, Status.UNKNOWN), origin, null);
+        unexplained.save();
+        unexplained.recount();
     }
 
     /** Counts a provider's word about a payment, and makes the read of that payment due. */
@@ -253,7 +274,8 @@ public final class Outflows {
      * Stores lines of a settlement file that match none of our refunds; at most 1,000. Those of other payments take three
      * statements together.
      *
-     * @return those that may be of our payments, which the caller must still {@linkplain LockedOutflow#learn apply}
+     * @return those that may be of our payments or differ from what is stored, which the caller must still
+     *     {@linkplain LockedOutflow#learn apply}
      */
     public static List<ReportedRefund> addUnmatched(DSLContext sql, Origin origin, List<ReportedRefund> lines) {
         List<@Nullable Object> values = new ArrayList<>();
@@ -291,18 +313,31 @@ public final class Outflows {
         Set<String> ours = lockPayments(sql, origin.provider(), origin.account(), named).stream()
                 .map(PaymentsRecord::getProviderPaymentId)
                 .collect(Collectors.toSet());
-        Set<String> known = sql.select(OUTFLOWS.REFERENCE)
-                .from(OUTFLOWS.forceIndex("uk_outflows_once"))
+        Map<String, OutflowsRecord> stored = sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
                 .where(ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
-                .and(OUTFLOWS.SCOPE.isNotNull().or(OUTFLOWS.PROVEN.isNotNull()))
                 .and(OUTFLOWS.REFERENCE.in(
                         lines.stream().map(ReportedRefund::providerRefundId).toList()))
-                .fetchSet(OUTFLOWS.REFERENCE);
+                .fetchInto(OUTFLOWS)
+                .intoMap(OUTFLOWS.REFERENCE);
         return lines.stream()
                 .filter(line -> line.providerPaymentIds().isEmpty()
-                        || known.contains(line.providerRefundId())
+                        || !isOrphanAsTold(Objects.requireNonNull(stored.get(line.providerRefundId())), line)
                         || line.providerPaymentIds().stream().anyMatch(ours::contains))
                 .toList();
+    }
+
+    /** Whether it is an unproven orphan to which the line adds no id, no money, and no failure or success. */
+    private static boolean isOrphanAsTold(OutflowsRecord row, ReportedRefund line) {
+        Money stored = of(row).amount();
+        Money told = line.amount();
+        boolean raises = told != null
+                && (stored == null || (stored.currency().equals(told.currency()) && stored.minor() < told.minor()));
+        return row.getScope() == null
+                && row.getProven() == null
+                && (line.status() == Status.FAILED) == Status.FAILED.word().equals(row.getHint())
+                && (line.status() == Status.FAILED || of(row).counts())
+                && paymentIds(row).containsAll(line.providerPaymentIds())
+                && !raises;
     }
 
     /** Counts what was reported before this transaction registered the payment. Returns whether there is any. */

@@ -1,5 +1,6 @@
 package dev.refundfence.store.settlement;
 
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.SettlementLine.Status;
 import java.util.Comparator;
@@ -12,10 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param here its lines in this file, in their order; not empty
  * @param everywhere its lines in all files of the account, this one included
  * @param books null if the books do not have it
- * @param counts whether an outflow with its id lowers a payment's balance
+ * @param counting the outflow with its id; null unless that lowers a payment's balance
  */
 record ComparedRefund(
-        List<SettlementLine> here, List<SettlementLine> everywhere, Books.@Nullable Refund books, boolean counts) {
+        List<SettlementLine> here,
+        List<SettlementLine> everywhere,
+        Books.@Nullable Refund books,
+        @Nullable Outflow counting) {
 
     /** Null if file and books agree. */
     @Nullable
@@ -43,7 +47,7 @@ record ComparedRefund(
     /** Whether there is a difference that is not settled. A return is settled unless the books still count the refund. */
     boolean isOpen() {
         DifferenceKind difference = difference();
-        return difference == DifferenceKind.CAME_BACK ? counts : difference != null;
+        return difference == DifferenceKind.CAME_BACK ? counting != null : difference != null;
     }
 
     /** Whether the books have a booking under this very id. */
@@ -65,7 +69,11 @@ record ComparedRefund(
     List<SettlementLine> evidence() {
         DifferenceKind difference = difference();
         if (difference == null) {
-            return List.of();
+            // Operators may have booked an unproven id on another payment than its line names.
+            boolean isUnproven = counting != null && counting.status().proven() == null;
+            return here.stream()
+                    .filter(line -> isUnproven && line.status() == Status.SUCCEEDED)
+                    .toList();
         }
         if (difference == DifferenceKind.CAME_BACK && isBooked()) {
             return here.stream()

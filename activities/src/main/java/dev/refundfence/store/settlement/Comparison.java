@@ -33,6 +33,9 @@ record Comparison(Transactions transactions, SettlementFile file) {
             SELECT IF(j.state = 'succeeded' AND l.status = 'succeeded'
                     AND j.moved_minor = l.amount_minor AND COALESCE(j.moved_currency, j.currency) = l.currency
                     AND (l.at IS NULL OR l.at >= ?)
+                    AND NOT EXISTS (SELECT 1 FROM outflows u FORCE INDEX (uk_outflows_once)
+                        WHERE u.provider = j.provider AND u.provider_account = j.provider_account AND u.kind = 'refund'
+                        AND u.reference = l.provider_refund_id AND u.proven IS NULL)
                     AND NOT EXISTS (SELECT 1 FROM settlement_lines o FORCE INDEX (ix_settlement_lines_refund)
                         WHERE o.provider_refund_id = l.provider_refund_id AND (o.file_id <> l.file_id OR o.line <> l.line)
                         AND (o.file_id = l.file_id OR o.status <> l.status OR o.entry <> l.entry)),
@@ -169,9 +172,9 @@ record Comparison(Transactions transactions, SettlementFile file) {
         List<ComparedRefund> compared = new ArrayList<>();
         lines.here().forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
-            boolean counts =
-                    row != null && row.getScope() != null && Outflows.of(row).counts();
-            compared.add(new ComparedRefund(here, lines.of(id), found.get(id), counts));
+            Outflow counting =
+                    row != null && row.getScope() != null && Outflows.of(row).counts() ? Outflows.of(row) : null;
+            compared.add(new ComparedRefund(here, lines.of(id), found.get(id), counting));
         });
         return compared;
     }
