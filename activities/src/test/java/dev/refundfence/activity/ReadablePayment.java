@@ -44,6 +44,7 @@ abstract class ReadablePayment {
     boolean pends;
     boolean showsNoRefund;
     String unanswered;
+    Duration visibilityDelay = Duration.ZERO;
     /** Runs once, when the next read has got its answer and has not returned it. */
     Runnable duringRead = () -> {};
     /** Runs when a send has been carried out and its reply has not arrived. */
@@ -68,7 +69,12 @@ abstract class ReadablePayment {
                     32,
                     Duration.ofDays(1),
                     ProviderContract.Resend.REPLAYS_ACCEPTED);
-            return CONTRACT.with(key).with(limits).with(new ProviderContract.Terms(false, true, Map.of(), true));
+            var lookup =
+                    new ProviderContract.LookupPromise(CONTRACT.lookup().ways(), visibilityDelay, 1, Duration.ZERO, 1);
+            return CONTRACT.with(lookup)
+                    .with(key)
+                    .with(limits)
+                    .with(new ProviderContract.Terms(false, true, Map.of(), true));
         }
 
         @Override

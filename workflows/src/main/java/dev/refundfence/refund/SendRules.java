@@ -40,7 +40,7 @@ public final class SendRules {
      *
      * @param exceeded whether its open refunds and its outflows add up to more than was captured
      * @param unplaced whether a refund that may have paid its debt was reported without a payment, and only its look-up can name that
-     * @param books null if all its outflows are plain, because no rule reads those
+     * @param books may be null if all its outflows are plain, because no rule reads those
      */
     public record Payment(
             boolean disputed,

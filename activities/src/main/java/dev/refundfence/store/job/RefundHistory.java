@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasOutflows whether any outflow pays this refund
  * @param mayBeSettled whether somebody had a reason to pay this debt by hand: a request for the payment is unpaid, money
  *     has been reported outside, even if it came back, or this refund has been in review
- * @param unplaced whether a refund of this amount was reported without its payment, and is still being looked up
+ * @param unplaced whether a refund of this amount, or of an unknown one, was reported without its payment, and is still being looked up
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
  * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
@@ -72,8 +72,8 @@ public record RefundHistory(
                         WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id IS NULL)
                     OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
-                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND f.amount_minor = ? AND f.state = 'reported'
-                    AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL)
+                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
+                    AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL)
                     AS unplaced,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,

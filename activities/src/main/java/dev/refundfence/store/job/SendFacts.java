@@ -15,8 +15,11 @@ import dev.refundfence.refund.StopReason;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Outflows;
+import java.time.Instant;
 import java.util.Set;
+import org.jooq.Condition;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link SendRules} decides on. For the usual refund that takes no statement besides those of its lock. */
 final class SendFacts {
@@ -28,7 +31,12 @@ final class SendFacts {
     }
 
     static SendRules.Payment payment(LockedRefund refund) {
-        return payment(refund, false);
+        RefundHistory history = refund.history();
+        return new SendRules.Payment(
+                history.disputed(),
+                history.exceeded(),
+                false,
+                history.irregular() ? Balances.books(refund.sql, refund.payment()) : null);
     }
 
     /** Whether there is a reason to think that somebody has refunded the same debt at the provider. */
@@ -41,33 +49,39 @@ final class SendFacts {
                 || refund.now().isAfter(refund.row.getCreatedAt().plus(SendRules.LONG_WAIT));
     }
 
-    /** A list shows whether an unplaced refund is of this payment. Without one the send waits, if the refund can be found by its id. */
+    /**
+     * A list shows whether an unplaced refund is of this payment, unless its report is too new for that list. The send then waits for
+     * the report's look-up, as it does without a list if the refund can be found by its id.
+     */
     static SendRules.Payment payment(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        boolean waits = !contract.showsOutflows() && contract.lookup().findsAnyRefund();
-        return payment(refund, waits && (history.unplaced() || history.mayBeSettled()) && awaitsUnplaced(refund));
+        boolean lists = contract.showsOutflows();
+        if (!contract.lookup().findsAnyRefund() || !(history.unplaced() || (history.mayBeSettled() && !lists))) {
+            return payment(refund);
+        }
+        Instant listedUpTo = history.claims()
+                .getLast()
+                .call()
+                .claimedAt()
+                .minus(contract.lookup().visibilityDelay());
+        boolean waits = awaitsUnplaced(refund, lists ? OUTFLOWS.HINTED_AT.gt(listedUpTo) : DSL.noCondition());
+        // The books are read last, whatever the history says, because a look-up may have placed the refund meanwhile.
+        return new SendRules.Payment(
+                history.disputed(), history.exceeded(), waits, Balances.books(refund.sql, refund.payment()));
     }
 
     /** Operators cannot dismiss an outflow without a payment, so an overdue one is not waited for. */
-    private static boolean awaitsUnplaced(LockedRefund refund) {
+    private static boolean awaitsUnplaced(LockedRefund refund, Condition unlisted) {
         return refund.sql.fetchExists(
                 OUTFLOWS,
                 Outflows.ofAccount(refund.row.getProvider(), refund.row.getProviderAccount(), Outflow.Kind.REFUND),
                 OUTFLOWS.PROVIDER_PAYMENT_ID.isNull().and(OUTFLOWS.SCOPE.isNull()),
                 refund.history().mayBeSettled()
                         ? DSL.noCondition()
-                        : OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()),
+                        : OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull()),
                 OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()),
-                OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse()));
-    }
-
-    private static SendRules.Payment payment(LockedRefund refund, boolean unplaced) {
-        RefundHistory history = refund.history();
-        return new SendRules.Payment(
-                history.disputed(),
-                history.exceeded(),
-                unplaced,
-                history.irregular() ? Balances.books(refund.sql, refund.payment()) : null);
+                OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull().and(OUTFLOWS.OVERDUE.isFalse()),
+                unlisted);
     }
 
     static SendRules.Read read(LockedRefund refund, PaymentRead answer) {
@@ -84,9 +98,17 @@ final class SendFacts {
                 payment.getProviderPaymentId(),
                 Jobs.amount(refund.row),
                 refund.order().providerKey(),
-                refund.history().irregular()
-                        ? Balances.books(refund.sql, payment).refundedAtProvider()
-                        : payment.getRefundedMinor());
+                knownTotal(refund));
+    }
+
+    /** Null while a refund is unplaced, so that the refunds are listed: an unreported return could hide it in the total. */
+    private static @Nullable Long knownTotal(LockedRefund refund) {
+        if (refund.history().unplaced()) {
+            return null;
+        }
+        return refund.history().irregular()
+                ? Balances.books(refund.sql, refund.payment()).refundedAtProvider()
+                : refund.payment().getRefundedMinor();
     }
 
     /** The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown. */
