@@ -3,8 +3,11 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Form;
+import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +39,37 @@ class UnplacedRefundTest extends ReadablePayment {
 
         turn(job);
 
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_thin_webhook_that_arrives_during_the_read_stops_a_transfer() {
+        long job = failed();
+        duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
+
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void a_thin_webhook_of_another_payment_stops_no_transfer_once_the_list_would_have_its_refund() {
+        long job = failed();
+        books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
+
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    @Test
+    void after_an_unpaid_request_a_line_of_another_amount_stops_the_send_and_forces_the_list() {
+        failed();
+        refusal = null;
+        long retry = books.accept(3_000);
+        duringRead = () -> books.importLine(new ReportedRefund(
+                provider.make(null, 2_900).id, List.of(), new Money(2_900, "EUR"), ReportedRefund.Status.SUCCEEDED));
+
+        assertThat(turn(retry)).isEqualTo("ready");
+        turn(retry);
+
+        assertThat(lastQuery.knownRefundedMinor()).isNull();
         assertThat(provider.refunds).hasSize(1);
     }
 

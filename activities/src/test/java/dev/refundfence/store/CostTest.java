@@ -32,9 +32,10 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
-    private static final String HISTORY =
-            "outflows, refund_jobs, review_resolutions, payments, provider_controls, database_identity, refund_attempts,"
-                    + " provider_observations, observation_matches, unread_evidence";
+    private static final String HISTORY = "outflows, payments, provider_controls, database_identity, refund_attempts,"
+            + " provider_observations, observation_matches, unread_evidence";
+
+    private static final String WITH_DOUBTS = HISTORY.replace("outflows", "refund_jobs, outflows, review_resolutions");
 
     private static final Path PAGE = Path.of(System.getProperty("refunds.home", ".."), "docs", "fencing.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
@@ -92,8 +93,11 @@ class CostTest {
         line.forget();
         call.run();
         return line.said().stream()
-                .map(statement ->
-                        step + ": " + Spoken.name(statement).orElse(statement).replace(HISTORY, "history"))
+                .map(statement -> step + ": "
+                        + Spoken.name(statement)
+                                .orElse(statement)
+                                .replace(HISTORY, "history")
+                                .replace(WITH_DOUBTS, "history, doubts"))
                 .toList();
     }
 

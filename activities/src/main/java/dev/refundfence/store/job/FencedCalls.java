@@ -95,7 +95,7 @@ public final class FencedCalls {
     public BeginAnswer begin(
             Fence fence, NextAction kind, PaymentRead read, Function<CallOrder, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
-            LockedRefund refund = LockedRefund.lock(sql, fence);
+            LockedRefund refund = LockedRefund.lockForCall(sql, fence);
             if (refund == null) {
                 return TransactionResult.rollBack(new Refused(StopReason.SUPERSEDED));
             }
@@ -143,7 +143,8 @@ public final class FencedCalls {
     /** What to ask the provider before this claim's send; null if the claim was superseded. */
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
-                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence)).map(SendFacts::query))
+                .read(sql -> Optional.ofNullable(LockedRefund.lockForCall(sql, fence))
+                        .map(SendFacts::query))
                 .orElse(null);
     }
 

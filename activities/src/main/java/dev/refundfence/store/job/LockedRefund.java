@@ -58,6 +58,15 @@ public final class LockedRefund {
                 fence.claimId().toString());
     }
 
+    /** The same, for a provider call, which also needs its {@link #doubts}. */
+    static @Nullable LockedRefund lockForCall(DSLContext sql, Fence fence) {
+        LockedRefund refund = lock(sql, fence);
+        if (refund != null) {
+            refund.history = RefundHistory.read(sql, refund.row, true);
+        }
+        return refund;
+    }
+
     /** Locks by an id that was read from this database, so the row exists. */
     public static LockedRefund lock(DSLContext sql, long jobId) {
         return Objects.requireNonNull(lock(sql, "id = ?", jobId), "refunds are never deleted");
@@ -77,6 +86,10 @@ public final class LockedRefund {
             history = RefundHistory.read(sql, row);
         }
         return history;
+    }
+
+    RefundHistory.Doubts doubts() {
+        return Objects.requireNonNull(history().doubts(), "the refund was not locked for a call");
     }
 
     /** Whether any outflow pays it, apart from one that its own completion adds. */

@@ -30,9 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param exceeded whether the payment's open refunds and what was given back add up to more than was captured
  * @param irregular whether the payment has outflows that are not plain
  * @param hasOutflows whether any outflow pays this refund
- * @param mayBeSettled whether somebody had a reason to pay this debt by hand: a request for the payment is unpaid, money
- *     has been reported outside, even if it came back, or this refund has been in review
- * @param unplaced whether a refund of this amount, or of an unknown one, was reported without its payment, and is still being looked up
+ * @param doubts null unless it was read for a provider call
  * @param pause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends were last paused or resumed; null if never
  * @param serverChanged whether the tables are on a server that no operator has adopted, so that commits may be lost
@@ -48,8 +46,7 @@ public record RefundHistory(
         boolean exceeded,
         boolean irregular,
         boolean hasOutflows,
-        boolean mayBeSettled,
-        boolean unplaced,
+        @Nullable Doubts doubts,
         @Nullable String pause,
         @Nullable Instant pauseChangedAt,
         boolean serverChanged,
@@ -59,22 +56,10 @@ public record RefundHistory(
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation. MariaDB has no server_uuid and skips the versioned comment.
-    private static final String QUERY = """
-            SELECT UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
+    private static final String COLUMNS_AND_TABLES = """
+            UTC_TIMESTAMP(6) AS db_now, p.provider_payment_id, p.disputed, p.excess_minor, p.irregular_outflows,
                 EXISTS (SELECT 1 FROM outflows f WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id = ?)
                     AS has_outflows, s.changed_at,
-                (p.first_refused_at IS NOT NULL
-                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
-                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
-                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
-                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 0 AND j.refused = 1)
-                    OR EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
-                        WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id IS NULL)
-                    OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
-                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
-                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
-                    AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account AND f.next_look_up_at IS NOT NULL)
-                    AS unplaced,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 i.server_uuid <> COALESCE(/*!80000 @@server_uuid, */ '') AS server_changed, i.adopted_at,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.outcome AS call_outcome, a.stop_reason, a.detail, a.retry_after_ms,
@@ -91,6 +76,38 @@ public record RefundHistory(
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
             WHERE p.scope = ? AND p.payment_id = ?""";
 
+    private static final String QUERY = "SELECT " + COLUMNS_AND_TABLES;
+
+    // These subqueries make the statement half as dear again, so claims and writes go without them.
+    private static final String QUERY_WITH_DOUBTS = """
+            SELECT (p.first_refused_at IS NOT NULL
+                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
+                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 1)
+                    OR EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
+                        WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.ended_unpaid = 0 AND j.refused = 1)
+                    OR EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
+                        WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND f.job_id IS NULL)
+                    OR EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = ?)) AS may_be_settled,
+                EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
+                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
+                    AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account
+                    AND f.next_look_up_at IS NOT NULL) AS unplaced,
+            """ + COLUMNS_AND_TABLES;
+
+    /**
+     * Reasons to think that the debt was paid by hand.
+     *
+     * @param mayBeSettled whether a request for the payment is unpaid, money has been reported outside, even if it came back, or this
+     *     refund was decided in a review
+     * @param unplaced whether there are {@link UnplacedRefunds} of this amount or of an unknown one
+     */
+    record Doubts(boolean mayBeSettled, boolean unplaced) {
+
+        boolean any() {
+            return mayBeSettled || unplaced;
+        }
+    }
+
     /** A row of {@code refund_attempts}. */
     record Claim(
             String claimId,
@@ -101,19 +118,15 @@ public record RefundHistory(
 
     /** Without a lock, it is for display only. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
+        return read(sql, job, false);
+    }
+
+    static RefundHistory read(DSLContext sql, RefundJobsRecord job, boolean withDoubts) {
         long id = job.getId();
+        List<Object> values = new ArrayList<>(withDoubts ? List.of(id, job.getAmountMinor()) : List.of());
+        values.addAll(List.of(id, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(
-                sql,
-                QUERY,
-                RefundHistory::of,
-                id,
-                id,
-                job.getAmountMinor(),
-                id,
-                id,
-                id,
-                job.getScope(),
-                job.getPaymentId());
+                sql, withDoubts ? QUERY_WITH_DOUBTS : QUERY, rows -> of(rows, withDoubts), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -121,7 +134,7 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows) throws SQLException {
+    private static RefundHistory of(ResultSet rows, boolean withDoubts) throws SQLException {
         RefundHistory history = new RefundHistory(
                 rows.getTimestamp("db_now").toInstant(),
                 rows.getString("provider_payment_id"),
@@ -129,8 +142,7 @@ public record RefundHistory(
                 rows.getLong("excess_minor") > 0,
                 rows.getInt("irregular_outflows") > 0,
                 rows.getBoolean("has_outflows"),
-                rows.getBoolean("may_be_settled"),
-                rows.getBoolean("unplaced"),
+                withDoubts ? new Doubts(rows.getBoolean("may_be_settled"), rows.getBoolean("unplaced")) : null,
                 rows.getString("pause"),
                 timeOrNull(rows, "changed_at"),
                 rows.getBoolean("server_changed"),

@@ -8,8 +8,10 @@ import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.job.UnplacedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Says before which resolutions the provider is asked about the payment, and what its answer has against them. */
@@ -44,14 +46,35 @@ record ReadRules(Situation situation, ProviderContract contract) {
                     .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                             && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        boolean restsOnOtherMoney = resolution == Resolution.ALREADY_PAID
-                || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed());
-        return restsOnOtherMoney && !situation.history().isAccountGone();
+        return restsOnOtherMoney(resolution);
     }
 
-    /** What the answer to {@link #query} has against the resolution. The refunds and disputes that it lists are in the books already. */
+    private boolean restsOnOtherMoney(Resolution resolution) {
+        return (resolution == Resolution.ALREADY_PAID
+                        || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed()))
+                && !situation.history().isAccountGone();
+    }
+
+    /** The answer to {@link #query}, and a database time before it was asked. What it lists is in the books already. */
+    record Read(PaymentRead answer, Instant askedAt) {}
+
+    /** What the provider has against the resolution. {@code read} is null if there is no {@link #query}. */
     @Nullable
-    Refused refusal(Resolution resolution, PaymentRead read, boolean isApproval) {
+    Refused refusal(Resolution resolution, @Nullable Read read, boolean isApproval) {
+        Refused refused = read == null ? null : refusal(resolution, read.answer(), isApproval);
+        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !restsOnOtherMoney(resolution)) {
+            return refused;
+        }
+        // The payment is locked, so no look-up can place a refund on it between its books and this statement.
+        return UnplacedRefunds.ofAnyAmount(situation.sql(), situation.row())
+                        .areAwaited(contract, read == null ? situation.history().now() : read.askedAt())
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        "a refund was reported whose payment is not known yet: try again when it has been looked up")
+                : null;
+    }
+
+    private @Nullable Refused refusal(Resolution resolution, PaymentRead read, boolean isApproval) {
         // It moves no money, and must stay possible when the provider is gone.
         if (resolution == Resolution.ALREADY_PAID) {
             return null;

@@ -14,6 +14,7 @@ import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
@@ -27,6 +28,7 @@ import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.ResolutionAnswer.Rejected;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -232,7 +234,7 @@ public final class Resolutions {
             Resolution resolution,
             Details details,
             Manner manner,
-            @Nullable PaymentRead read,
+            ReadRules.@Nullable Read read,
             boolean isApproval) {
         ResolutionRules rules = rules(situation);
         if (rules == null) {
@@ -247,14 +249,14 @@ public final class Resolutions {
         }
         Refused refused = rules.refusal(resolution, details);
         var reads = new ReadRules(situation, rules.contract());
-        PaymentQuery query = refused == null ? reads.query(resolution) : null;
-        if (query == null) {
+        if (refused != null) {
             return refused;
         }
-        if (read == null) {
-            throw new ReadNeededException(query);
+        PaymentQuery query = reads.query(resolution);
+        if (query != null && read == null) {
+            throw new ReadNeededException(query, DatabaseClock.read(situation.sql()));
         }
-        return reads.refusal(resolution, read, isApproval);
+        return reads.refusal(resolution, query == null ? null : read, isApproval);
     }
 
     /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */
@@ -263,9 +265,11 @@ public final class Resolutions {
         private static final long serialVersionUID = 1L;
 
         private final transient PaymentQuery query;
+        private final Instant at;
 
-        ReadNeededException(PaymentQuery query) {
+        ReadNeededException(PaymentQuery query, Instant at) {
             this.query = query;
+            this.at = at;
         }
     }
 
@@ -276,14 +280,14 @@ public final class Resolutions {
 
     /** One transaction. {@code read} is null until the provider has been asked. */
     private interface Decision {
-        TransactionResult<ResolutionAnswer> make(DSLContext sql, @Nullable PaymentRead read);
+        TransactionResult<ResolutionAnswer> make(DSLContext sql, ReadRules.@Nullable Read read);
     }
 
     private ResolutionAnswer run(Decision decision) {
         try {
             return transactions.run(sql -> decision.make(sql, null));
         } catch (ReadNeededException needed) {
-            PaymentRead read = payments.apply(needed.query);
+            var read = new ReadRules.Read(payments.apply(needed.query), needed.at);
             return transactions.run(sql -> decision.make(sql, read));
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
@@ -299,13 +303,10 @@ public final class Resolutions {
     }
 
     /** {@code refund}: the subject, or the one that the named outflow pays; null if neither. */
-    private record Locked(
-            @Nullable LockedRefund refund,
-            Situation situation,
-            @Nullable PaymentRead read) {}
+    private record Locked(@Nullable LockedRefund refund, Situation situation, ReadRules.@Nullable Read read) {}
 
     private static @Nullable Locked lock(
-            DSLContext sql, Subject subject, @Nullable Long outflow, @Nullable PaymentRead read) {
+            DSLContext sql, Subject subject, @Nullable Long outflow, ReadRules.@Nullable Read read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             if (Balances.find(sql, scope.value(), paymentId) == null) {
                 return null;

@@ -1,0 +1,55 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.refund.Outflow;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.Outflows;
+import java.time.Instant;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+
+/**
+ * The refunds of an account that were reported without their payment, as by a thin webhook, and are still being looked up. Any of them
+ * may have paid the debt that a send or a transfer is about to pay.
+ */
+public record UnplacedRefunds(DSLContext sql, Condition which) {
+
+    /** Those of any amount. They concern a transfer, and a refund that somebody had a reason to pay by hand. */
+    public static UnplacedRefunds ofAnyAmount(DSLContext sql, RefundJobsRecord job) {
+        return new UnplacedRefunds(
+                sql,
+                Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), Outflow.Kind.REFUND)
+                        .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
+                        .and(OUTFLOWS.SCOPE.isNull())
+                        .and(OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()))
+                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
+    }
+
+    /** Those that concern a send. For the usual refund they have its amount, or an unknown one. */
+    static UnplacedRefunds ofSend(LockedRefund refund) {
+        UnplacedRefunds all = ofAnyAmount(refund.sql, refund.row);
+        Condition alike = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
+        return refund.doubts().mayBeSettled() ? all : new UnplacedRefunds(refund.sql, all.which.and(alike));
+    }
+
+    boolean exist() {
+        return sql.fetchExists(OUTFLOWS, which);
+    }
+
+    /**
+     * Whether money must wait for a look-up. A list of the payment's refunds shows whether one of them is among those, unless its report
+     * is too new for that list. Operators cannot dismiss an outflow without a payment, so an overdue one is not waited for.
+     *
+     * @param askedAt a database time before the payment was read; it is not used where the provider has no list
+     */
+    public boolean areAwaited(ProviderContract contract, Instant askedAt) {
+        Condition unlisted = contract.showsOutflows()
+                ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
+                : DSL.noCondition();
+        return contract.lookup().findsAnyRefund()
+                && sql.fetchExists(OUTFLOWS, which, OUTFLOWS.OVERDUE.isFalse(), unlisted);
+    }
+}
