@@ -25,18 +25,18 @@
   </licenses>
 
   <modules>
-    <module>services</module>
-    <module>signature</module>
-    <module>sql</module>
-    <module>http</module>
+    <module>dev/services</module>
+    <module>libs/signature</module>
+    <module>libs/sql</module>
+    <module>libs/http</module>
     <module>workflows</module>
     <module>activities</module>
     <module>ledger</module>
-    <module>ledger-faults</module>
+    <module>dev/ledger-faults</module>
     <module>examples/order-service</module>
     <module>src</module>
-    <module>demo</module>
-    <module>benchmark</module>
+    <module>dev/demo</module>
+    <module>dev/benchmark</module>
   </modules>
 
   <properties>
@@ -227,7 +227,7 @@
       <id>checks</id>
       <activation><property><name>!quick</name></property></activation>
       <modules>
-        <module>test-runner</module>
+        <module>dev/test-runner</module>
       </modules>
       <build>
         <plugins>

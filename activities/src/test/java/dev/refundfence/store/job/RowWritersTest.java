@@ -55,15 +55,16 @@ class RowWritersTest {
     // deleting.
     private static List<Path> mainCode() throws IOException {
         List<Path> files = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(HOME)) {
-            for (Path module : Stream.concat(Stream.of(HOME), modules).toList()) {
-                Path sources = module.resolve("src/main/java");
+        List<String> modules = Pattern.compile("<module>(.+?)</module>")
+                .matcher(Files.readString(HOME.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
                 // The benchmark's other contenders have tables of their own.
-                if (Files.isDirectory(sources) && !module.endsWith("benchmark")) {
-                    try (Stream<Path> all = Files.walk(sources)) {
-                        all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
-                    }
-                }
+                .filter(module -> !module.endsWith("benchmark"))
+                .toList();
+        for (String module : modules) {
+            try (Stream<Path> all = Files.walk(HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main"))) {
+                all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
             }
         }
         return files;

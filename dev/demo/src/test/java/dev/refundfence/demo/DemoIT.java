@@ -1,0 +1,76 @@
+package dev.refundfence.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The demonstration itself, shortened: real processes, cut replies, a kill half way. */
+@Tag("service")
+class DemoIT {
+
+    @Test
+    void the_books_agree_although_replies_are_cut_and_the_application_is_killed() throws Exception {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Path home = Path.of(System.getProperty("refunds.home"));
+
+        boolean clean =
+                Demo.run(new Demo.Options(home, 60, false, true), new PrintStream(said, true, StandardCharsets.UTF_8));
+
+        System.out.println(said.toString(StandardCharsets.UTF_8));
+        assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
+        assertThat(said.toString(StandardCharsets.UTF_8))
+                .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
+                // Books that agree prove nothing where nothing went wrong.
+                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +answers that came too late")
+                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
+                .containsPattern("1 +kill of the application")
+                .contains(": exceeds_refundable", ": currency_mismatch")
+                .containsPattern("1 +reply cut, and hidden from look-ups")
+                .containsPattern("1 +answer with a wrong amount")
+                .containsPattern("1 +refund whose money came back")
+                .containsPattern("1 +reply cut, and the money back at once");
+    }
+
+    /** With an empty cache and a bare PATH, which leaves most machines only the embedded servers. */
+    @Test
+    @Tag("long")
+    @Tag("crashes")
+    @Timeout(600)
+    void the_demo_ends_with_nothing_installed(@TempDir Path bare) throws Exception {
+        for (String folder : List.of("src", "ledger", "dev", "examples", ".mvn")) {
+            Files.createSymbolicLink(bare.resolve(folder), Path.of(System.getProperty("refunds.home"), folder));
+        }
+        Path log = bare.resolve("demo.log");
+        ProcessBuilder command = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "@.mvn/short-lived.options",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        DevMain.class.getName(),
+                        "demo")
+                .directory(bare.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        command.environment().clear();
+        command.environment().put("PATH", "/usr/bin:/bin");
+
+        Process demo = command.start();
+        try {
+            assertThat(demo.waitFor()).as(Files.readString(log)).isZero();
+        } finally {
+            demo.destroy();
+        }
+        assumeTrue(Files.readString(log).contains("the test server inside this JVM"), "a temporal CLI was found");
+    }
+}

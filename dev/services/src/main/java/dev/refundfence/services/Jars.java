@@ -1,0 +1,150 @@
+package dev.refundfence.services;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** Copies the built jars to a folder from which they can run. */
+public final class Jars {
+    private Jars() {}
+
+    static Path application() {
+        return Home.folder().resolve("src/target/refunds-exec.jar");
+    }
+
+    static Path ledger() {
+        return Home.folder().resolve("ledger/target/ledger-exec.jar");
+    }
+
+    /** The Java arguments that run the ledger's production jar with fault injection on its class path, from copies in the folder. */
+    static List<String> ledgerWithFaults(Path folder) {
+        Path ledger = unpack(ledger(), folder);
+        Path faults = copy(Home.folder().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
+        try (JarFile jar = new JarFile(ledger.toFile())) {
+            String main = jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
+            return List.of("-cp", ledger + File.pathSeparator + faults, main);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + ledger, e);
+        }
+    }
+
+    /**
+     * Unpacks a Spring Boot jar and returns the jar to start. Unpacked, a service starts twice as fast, and a later build cannot
+     * replace the jar under a running JVM.
+     *
+     * @throws ServiceMissingException if it is not built
+     */
+    public static Path unpack(Path jar, Path folder) {
+        return snapshot(jar, folder, Jars::extract);
+    }
+
+    /** As {@link #unpack}, for a plain jar. */
+    static Path copy(Path jar, Path folder) {
+        return snapshot(
+                jar,
+                folder,
+                (from, to) -> Files.copy(from, Files.createDirectory(to).resolve(from.getFileName())));
+    }
+
+    private interface Transfer {
+        void run(Path jar, Path folder) throws IOException;
+    }
+
+    private static Path snapshot(Path jar, Path folder, Transfer transfer) {
+        if (!Files.isRegularFile(jar)) {
+            throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
+        }
+        Path jars = Folders.create(folder.resolve("jars"));
+        Path unpacked = jars.resolve(jar.getFileName() + "-" + fingerprint(jar));
+        if (!Files.exists(unpacked)) {
+            publish(jar, jars, unpacked, transfer);
+            deleteOlder(jars, jar.getFileName() + "-");
+        }
+        return unpacked.resolve(jar.getFileName());
+    }
+
+    /** A hash of the content. The modification time is useless, because reproducible builds all have the same. */
+    private static String fingerprint(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            String entries = zip.stream()
+                    .map(entry -> entry.getName() + " " + entry.getCrc())
+                    .collect(Collectors.joining("\n"));
+            return "" + UUID.nameUUIDFromBytes(entries.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + jar, e);
+        }
+    }
+
+    /** Atomic, also when two processes run it at once. */
+    private static void publish(Path jar, Path jars, Path unpacked, Transfer transfer) {
+        try {
+            Path half = Files.createTempDirectory(jars, "half");
+            try {
+                transfer.run(jar, half.resolve("all"));
+                Files.move(half.resolve("all"), unpacked, StandardCopyOption.ATOMIC_MOVE);
+            } catch (FileSystemException taken) {
+                if (!Files.exists(unpacked)) {
+                    throw taken;
+                }
+            } finally {
+                Folders.delete(half);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot unpack " + jar + " to " + unpacked, e);
+        }
+    }
+
+    /** Keeps the newest two, because a stack that is still stopping may run from the previous one. */
+    private static void deleteOlder(Path jars, String name) {
+        try (Stream<Path> unpacked = Files.list(jars)) {
+            unpacked.filter(build -> build.getFileName().toString().startsWith(name))
+                    .sorted(Comparator.comparingLong(
+                                    (Path build) -> build.toFile().lastModified())
+                            .reversed())
+                    .skip(2)
+                    .forEach(Folders::delete);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list " + jars, e);
+        }
+    }
+
+    /** Uses the tool that Spring Boot puts into each executable jar. */
+    private static void extract(Path jar, Path folder) {
+        String java = ProcessHandle.current().info().command().orElse("java");
+        try {
+            Process tool = new ProcessBuilder(
+                            java,
+                            "-XX:TieredStopAtLevel=1",
+                            "-Djarmode=tools",
+                            "-jar",
+                            "" + jar,
+                            "extract",
+                            "--destination",
+                            "" + folder)
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (tool.waitFor() != 0) {
+                throw new ServiceMissingException(jar + " cannot be unpacked to " + folder + ": " + output);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot unpack " + jar, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServiceMissingException("interrupted while unpacking " + jar, e);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package dev.refundfence.runner;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the arguments of {@code ./refunds test} ask for.
+ *
+ * @param tags JUnit tag expression for the ordinary tests; empty for none
+ * @param names patterns such as {@code ClaimsTest#late*}; empty for all
+ * @param longRuns run in JVMs of their own
+ * @param daily whether the long runs have their daily sizes
+ * @param options for every JVM
+ */
+record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean daily, List<String> options) {
+    private static final int ORDINARY_MINUTES = 7;
+    private static final String NO_LIMIT = "-Dfork.seconds=" + Integer.MAX_VALUE;
+
+    // A long test that names no part runs every time, so that none can be forgotten.
+    private static final String ORDINARY =
+            Stream.of(LongRun.values()).map(LongRun::tag).collect(Collectors.joining(" | ", "!(", ")"));
+
+    // The slowest modules start first, so that no core is idle at the end.
+    private static final List<String> FAST_TO_SLOW =
+            List.of("dev/services", "workflows", "dev/ledger-faults", "dev/demo", "ledger", "activities", "src");
+
+    private static final List<String> ON_MARIADB = List.of("mariadb-src", "mariadb-activities", "mariadb-ledger");
+
+    private static final List<String> JVM = List.of(
+            "-ea",
+            "-Xmx1g",
+            "--enable-native-access=ALL-UNNAMED",
+            // Otherwise each response of the JDK's HTTP server waits 40 ms for a TCP acknowledgement.
+            "-Dsun.net.httpserver.nodelay=true");
+
+    /**
+     * Reads the arguments.
+     *
+     * @param day 1 for Monday to 7, whose long runs are added to a run without arguments; empty for none
+     * @throws IllegalArgumentException with what is wrong and what is allowed
+     */
+    static Plan of(List<String> arguments, String day) {
+        List<String> options = arguments.stream()
+                .filter(argument -> argument.matches("-[DX].+"))
+                .toList();
+        List<String> operands = arguments.stream()
+                .filter(argument -> !options.contains(argument))
+                .toList();
+        if (operands.isEmpty()) {
+            return new Plan(ORDINARY, List.of(), day.isEmpty() ? List.of() : ofDay(day), true, options);
+        }
+        if (operands.equals(List.of("--fast"))) {
+            return new Plan("!long & !service", List.of(), List.of(), false, options);
+        }
+        if (operands.equals(List.of("--all"))) {
+            return new Plan(ORDINARY, List.of(), List.of(LongRun.values()), false, options);
+        }
+        if (operands.size() > 1 && operands.getFirst().matches("--all|--daily")) {
+            List<LongRun> parts =
+                    operands.stream().skip(1).distinct().map(Plan::part).toList();
+            return new Plan("", List.of(), parts, operands.getFirst().equals("--daily"), options);
+        }
+        if (!operands.stream().allMatch(argument -> argument.matches("[\\w*]+(#[\\w*]+)?"))) {
+            throw new IllegalArgumentException(
+                    "test does not take " + String.join(" ", operands) + "; see ./refunds test --help");
+        }
+        // A test that is named with its method runs even if it is long.
+        return new Plan(
+                operands.stream().allMatch(argument -> argument.contains("#")) ? "any() | none()" : ORDINARY,
+                operands,
+                List.of(),
+                false,
+                options);
+    }
+
+    private static List<LongRun> ofDay(String day) {
+        if (!day.matches("[1-7]")) {
+            throw new IllegalArgumentException("LONG_RUN_DAY must be 1 (Monday) to 7, not " + day);
+        }
+        return Stream.of(LongRun.values())
+                .filter(part -> part.runsOn(Integer.parseInt(day)))
+                .toList();
+    }
+
+    private static LongRun part(String tag) {
+        return Stream.of(LongRun.values())
+                .filter(part -> part.tag().equals(tag))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no long run " + tag + "; there are "
+                        + Stream.of(LongRun.values()).map(LongRun::tag).toList()));
+    }
+
+    /** What will run, and for how long. */
+    String announcement() {
+        if (!names.isEmpty()) {
+            return String.join(", ", names);
+        }
+        List<String> parts = new ArrayList<>();
+        int minutes = 0;
+        if (!tags.isEmpty()) {
+            parts.add(tags.equals(ORDINARY) ? "the ordinary tests" : "the tests that need no service");
+            minutes += tags.equals(ORDINARY) ? ORDINARY_MINUTES : 2;
+        }
+        for (LongRun part : longRuns) {
+            parts.add(part.tag() + (daily ? " (daily size)" : " (" + part.minutes + " min)"));
+            minutes += daily ? 3 : part.minutes;
+        }
+        return String.join(", ", parts) + ": about " + minutes + " minutes on two cores";
+    }
+
+    /** The forks of a stage run side by side, the stages one after another: a long run at full size needs the whole machine. */
+    List<List<Fork>> stages(Path home, SqlCoverage coverage) throws IOException {
+        List<List<Fork>> stages = new ArrayList<>();
+        for (LongRun part : longRuns) {
+            List<String> extra = new ArrayList<>(daily ? part.dailySizes : List.of(NO_LIMIT));
+            if (part == LongRun.MODEL) {
+                // The model search spends minutes in a few loops, so the optimising compiler pays off.
+                extra.add("-XX:TieredStopAtLevel=4");
+            }
+            String wanted = part.tag() + (daily ? " & !full-size-only" : "");
+            stages.add(
+                    part == LongRun.MARIADB
+                            ? onMariaDb(home, wanted, extra, coverage)
+                            : forks(home, part.tag() + "-", wanted, extra));
+        }
+        if (!tags.isEmpty()) {
+            stages.addFirst(forks(home, "", tags, names.isEmpty() ? List.of() : List.of(NO_LIMIT)));
+        }
+        return stages;
+    }
+
+    /** Without the {@code *IT} classes, which take most of the time and add no statement: {@link SqlCoverage} checks that. */
+    private List<Fork> onMariaDb(Path home, String longTests, List<String> sizes, SqlCoverage coverage)
+            throws IOException {
+        List<String> extra = new ArrayList<>(sizes);
+        extra.addAll(List.of("-Ddatabase.embedded=true", coverage.agent()));
+        return forks(home, "mariadb-", "(" + longTests + ") | (service & " + ORDINARY + ")", extra).stream()
+                .filter(fork -> ON_MARIADB.contains(fork.name()))
+                .toList();
+    }
+
+    private List<Fork> forks(Path home, String prefix, String wanted, List<String> extra) throws IOException {
+        List<String> jvm = Stream.of(
+                        JVM,
+                        List.of("@" + home.resolve(".mvn/short-lived.options"), "-Drefunds.home=" + home),
+                        extra,
+                        options)
+                .flatMap(List::stream)
+                .toList();
+        List<Fork> forks = new ArrayList<>();
+        for (Path module : modules(home)) {
+            String name = prefix + module.getFileName();
+            forks.add(new Fork(
+                    name + "-own-stack",
+                    module,
+                    classes(module, "IT"),
+                    "(" + wanted + ") & !shared-stack",
+                    namePattern(),
+                    jvm));
+            forks.add(new Fork(
+                    name + "-shared-stack",
+                    module,
+                    classes(module, "IT"),
+                    "(" + wanted + ") & shared-stack",
+                    namePattern(),
+                    jvm));
+            forks.add(new Fork(name, module, classes(module, "Test"), wanted, namePattern(), jvm));
+        }
+        return forks.stream().filter(fork -> !fork.classes().isEmpty()).toList();
+    }
+
+    /** Sorted, so that they run in the same order on every machine. */
+    private List<String> classes(Path module, String suffix) throws IOException {
+        Path root = module.resolve("target/test-classes");
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.getFileName().toString().matches("\\w+" + suffix + "\\.class"))
+                    .map(file -> root.relativize(file)
+                            .toString()
+                            .replaceFirst("\\.class$", "")
+                            .replace('/', '.'))
+                    .filter(type -> names.isEmpty()
+                            || names.stream()
+                                    .anyMatch(name -> type.matches(".*\\."
+                                            + name.replaceFirst("#.*", "").replace("*", "\\w*"))))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private String namePattern() {
+        return names.isEmpty() ? ".*" : names.stream().map(Plan::pattern).collect(Collectors.joining("|"));
+    }
+
+    /** Matches the tests that the name stands for, those of nested classes and the cases of a method too. */
+    static String pattern(String name) {
+        return (name.contains("#") ? name : name + "#*").replace("*", ".*").replace("#", "(\\$\\w+)*#") + "( .*)?";
+    }
+
+    /** Every module with tests, so that a new one needs no entry here. */
+    private static List<Path> modules(Path home) throws IOException {
+        return Pattern.compile("<module>(.+?)</module>")
+                .matcher(Files.readString(home.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .sorted(Comparator.<String>comparingInt(FAST_TO_SLOW::indexOf).reversed())
+                .map(home::resolve)
+                .filter(module ->
+                        Files.isDirectory(module.resolve("src/test")) || Files.isDirectory(module.resolve("test")))
+                .toList();
+    }
+}
