@@ -1,5 +1,7 @@
 package dev.refundfence.app;
 
+import dev.refundfence.app.settings.SettingsCheck;
+import dev.refundfence.app.settings.StartRefusedException;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;

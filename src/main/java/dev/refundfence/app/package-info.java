@@ -1,4 +1,4 @@
-/** Starts the application and wires the store, the providers and the Temporal workers. */
+/** Holds only the class that starts the application. */
 @NullMarked
 package dev.refundfence.app;
 

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

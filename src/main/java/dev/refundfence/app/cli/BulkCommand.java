@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.app.text.Cells;
 import dev.refundfence.store.review.Resolution;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

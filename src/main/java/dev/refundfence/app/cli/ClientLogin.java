@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.SignedRequests;
 import dev.refundfence.app.cli.call.Connection;
+import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import java.nio.file.Path;

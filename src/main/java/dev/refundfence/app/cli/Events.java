@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.cli.call.Call;
+import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

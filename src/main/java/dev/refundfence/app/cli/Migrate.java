@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStart;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

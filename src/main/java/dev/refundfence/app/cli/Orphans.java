@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

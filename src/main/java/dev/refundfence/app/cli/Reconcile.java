@@ -6,6 +6,8 @@ import dev.refundfence.app.cli.call.Reply;
 import dev.refundfence.app.cli.submit.InputFile;
 import dev.refundfence.app.settlement.SettlementProblem;
 import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.app.settlement.StatementText;
+import dev.refundfence.app.text.Cells;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import dev.refundfence.app.cli.BulkCommand.ApproveAll;
 import dev.refundfence.app.cli.BulkCommand.ResolveAll;
 import dev.refundfence.app.cli.call.Call;
 import dev.refundfence.app.cli.call.RefusedException;
+import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

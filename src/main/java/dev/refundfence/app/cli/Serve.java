@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.Application;
-import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.StartRefusedException;
+import dev.refundfence.app.settings.StartRefusedException;
 import java.util.Optional;
 import org.springframework.boot.SpringBootExceptionReporter;
 import org.springframework.boot.context.properties.bind.BindException;

@@ -8,6 +8,7 @@ import dev.refundfence.app.cli.submit.ResultFile;
 import dev.refundfence.app.cli.submit.Stop.Signals;
 import dev.refundfence.app.cli.submit.Submission;
 import dev.refundfence.app.cli.submit.Tally;
+import dev.refundfence.app.text.Cells;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

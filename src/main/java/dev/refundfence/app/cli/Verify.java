@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.text.Cells;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import java.io.PrintWriter;

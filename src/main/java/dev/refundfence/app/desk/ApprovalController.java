@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ApprovalService;
+import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundKey;

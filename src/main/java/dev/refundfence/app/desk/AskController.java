@@ -1,8 +1,8 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ApprovalService;
-import dev.refundfence.app.reviews.ApprovalService.Line;
-import dev.refundfence.app.reviews.ApprovalService.LineResult;
+import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.operator.ApprovalService.Line;
+import dev.refundfence.app.operator.ApprovalService.LineResult;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.payment.Payment;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ApprovalService.LineResult;
+import dev.refundfence.app.operator.ApprovalService.LineResult;
 import dev.refundfence.refund.Money;
 import java.math.BigDecimal;
 import java.util.Currency;

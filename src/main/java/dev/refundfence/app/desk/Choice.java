@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ReviewService;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.Standing;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.cli.StatementText;
-import dev.refundfence.app.settlement.SettlementFormat;
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.SettlementProblem;
 import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.app.settlement.StatementText;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.Bounded;
 import dev.refundfence.store.settlement.SettlementFile;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ReviewService;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.review.Subject;

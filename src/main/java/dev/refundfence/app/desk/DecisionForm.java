@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.reviews.ResolutionBody;
-import dev.refundfence.app.reviews.ReviewService;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.Money;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts;

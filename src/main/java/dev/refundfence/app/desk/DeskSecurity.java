@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.RefundsProperties.Operator;
-import dev.refundfence.app.reviews.Logins;
+import dev.refundfence.app.operator.Logins;
 import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import jakarta.servlet.http.HttpServletRequest;

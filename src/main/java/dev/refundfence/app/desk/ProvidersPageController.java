@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.RateLimits;
-import dev.refundfence.app.reviews.ProviderService;
+import dev.refundfence.app.limits.RateLimits;
+import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.RefundState;

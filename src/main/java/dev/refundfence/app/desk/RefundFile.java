@@ -1,12 +1,12 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.reviews.ApprovalService.MOST_LINES;
+import static dev.refundfence.app.operator.ApprovalService.MOST_LINES;
 
 import dev.refundfence.app.files.Columns;
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.CsvRow;
 import dev.refundfence.app.files.TextFiles;
-import dev.refundfence.app.reviews.ApprovalService.Line;
+import dev.refundfence.app.operator.ApprovalService.Line;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.OperationKey;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.OperationKey;

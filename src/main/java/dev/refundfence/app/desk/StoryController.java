@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.workflow.contract.WorkflowIds;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.app.Bulkhead;
+import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ProblemException;
 import io.github.bucket4j.Bucket;

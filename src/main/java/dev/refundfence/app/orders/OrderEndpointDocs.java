@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.app.Bulkhead;
+import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.orders.PaymentsController.PaymentAnswer;
 import dev.refundfence.app.orders.RefundsController.PageAnswer;
 import dev.refundfence.http.EndpointDoc;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.EndpointDocs;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimit;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.relay;
 
-import dev.refundfence.app.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;

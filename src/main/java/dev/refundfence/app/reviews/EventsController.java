@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.store.database.PageCursor;

@@ -1,10 +1,14 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.RateLimits;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.RefundsProperties.Operator;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RateLimits;
+import dev.refundfence.app.operator.Logins;
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties.Operator;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictQuery;

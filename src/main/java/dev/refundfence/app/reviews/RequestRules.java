@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;

@@ -1,6 +1,8 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.app.Runs;
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.Runs;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;

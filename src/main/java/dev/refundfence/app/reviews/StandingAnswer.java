@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.http.Problem;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentBooks;

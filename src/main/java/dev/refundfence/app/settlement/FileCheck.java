@@ -2,6 +2,8 @@ package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.LineFaults;
+import dev.refundfence.app.reports.Report;
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;
 import dev.refundfence.refund.Sha256;

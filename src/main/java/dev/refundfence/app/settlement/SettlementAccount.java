@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.reports.SettlementFormat;
 import java.time.Duration;
 
 /**

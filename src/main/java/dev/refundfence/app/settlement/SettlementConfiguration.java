@@ -1,8 +1,9 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.settlement.SettlementFiles;
 import dev.refundfence.store.settlement.Statements;

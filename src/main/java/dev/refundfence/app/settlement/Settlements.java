@@ -1,7 +1,8 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.Bulkhead;
 import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.Bounded;

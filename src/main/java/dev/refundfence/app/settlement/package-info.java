@@ -1,4 +1,4 @@
-/** Reads providers' settlement files and imports them, for the operator API and the desk. */
+/** Checks and imports providers' settlement files, for the operator API and the desk. */
 @NullMarked
 package dev.refundfence.app.settlement;
 

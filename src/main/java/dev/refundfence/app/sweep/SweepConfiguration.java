@@ -1,8 +1,8 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.activity.OutflowCalls;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.webhook;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;

@@ -3,6 +3,7 @@ package dev.refundfence.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.app.text.Cells;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.StartRefusedException;
+import dev.refundfence.app.settings.StartRefusedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.web.server.PortInUseException;

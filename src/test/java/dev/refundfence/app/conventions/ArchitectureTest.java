@@ -276,11 +276,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void application_packages_have_no_cycles_and_the_sweep_does_not_use_commands() {
+    void application_packages_have_no_cycles_and_only_the_command_line_uses_commands() {
         slices().matching(BASE + ".app.(*)..").should().beFreeOfCycles().check(CODE);
         noClasses()
                 .that()
-                .resideInAPackage(BASE + ".app.sweep..")
+                .resideInAPackage(BASE + ".app..")
+                .and()
+                .resideOutsideOfPackage(BASE + ".app.cli..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(BASE + ".app.cli..")

@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.Problems;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.ProviderOutcome;
@@ -57,7 +57,7 @@ final class DeskFixture {
                 "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
-    @ComponentScan({"dev.refundfence.app.desk", "dev.refundfence.app.reviews"})
+    @ComponentScan({"dev.refundfence.app.desk", "dev.refundfence.app.reviews", "dev.refundfence.app.operator"})
     @Import(Problems.class)
     static class TestApplication {}
 

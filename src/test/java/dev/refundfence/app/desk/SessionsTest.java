@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.RefundsProperties.Operator;
+import dev.refundfence.app.settings.RefundsProperties.Operator;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

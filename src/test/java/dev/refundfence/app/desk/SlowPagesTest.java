@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.Bulkhead;
+import dev.refundfence.app.limits.Bulkhead;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.reviews.ResolutionBody;
+import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.CaseReason;
 import dev.refundfence.refund.Money;

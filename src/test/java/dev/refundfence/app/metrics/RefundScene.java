@@ -1,7 +1,7 @@
 package dev.refundfence.app.metrics;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.SharedTables;
+import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.BeginAnswer;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.orders;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.Problems;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.refund.AcceptAnswer;

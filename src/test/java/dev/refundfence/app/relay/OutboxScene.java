@@ -1,8 +1,8 @@
 package dev.refundfence.app.relay;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.SharedTables;
 import dev.refundfence.app.relay.RelayConfiguration.OutboxSource;
+import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;

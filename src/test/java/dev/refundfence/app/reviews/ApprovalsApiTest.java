@@ -2,6 +2,8 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.refund.PaymentRead;
 import dev.refundfence.store.database.Transactions;

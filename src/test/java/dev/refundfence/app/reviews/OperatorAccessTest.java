@@ -3,6 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.reviews.Caller.Response;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;

@@ -1,14 +1,15 @@
 package dev.refundfence.app.reviews;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.Bulkhead;
-import dev.refundfence.app.Problems;
-import dev.refundfence.app.RateLimits;
-import dev.refundfence.app.RefundsProperties;
-import dev.refundfence.app.WorkflowWaker;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RateLimits;
+import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.SettlementConfiguration;
+import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.provider.Providers;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;

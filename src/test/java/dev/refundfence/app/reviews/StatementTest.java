@@ -3,9 +3,9 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.SeededBooks;
 import dev.refundfence.app.settlement.SeededDay;
-import dev.refundfence.app.settlement.SettlementFormat;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.SettlementLine;

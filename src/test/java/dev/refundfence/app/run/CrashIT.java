@@ -2,10 +2,10 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.run.Cell.Kind;
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.CrashRunner.Outcome;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;

@@ -2,10 +2,10 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.SeededDay;
-import dev.refundfence.app.settlement.SettlementFormat;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;

@@ -3,8 +3,8 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;

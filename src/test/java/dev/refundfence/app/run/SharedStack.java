@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.app.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.http.webhook.Receiver;

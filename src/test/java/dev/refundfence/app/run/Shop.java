@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.SignedRequests;
+import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Scope;
 import dev.refundfence.services.SchemaAccess;

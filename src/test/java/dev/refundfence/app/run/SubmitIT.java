@@ -3,10 +3,10 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.cli.Batch;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.app.reports.SettlementFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.settlement;
 
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.refund.Money;
 import java.io.IOException;
 import java.io.Writer;

@@ -2,6 +2,7 @@ package dev.refundfence.app.settlement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.GeneratedReport.Movement;
 import dev.refundfence.refund.Money;
 import dev.refundfence.refund.Sha256;

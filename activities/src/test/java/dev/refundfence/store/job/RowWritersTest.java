@@ -63,7 +63,8 @@ class RowWritersTest {
                 .filter(module -> !module.endsWith("benchmark"))
                 .toList();
         for (String module : modules) {
-            try (Stream<Path> all = Files.walk(HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main"))) {
+            try (Stream<Path> all =
+                    Files.walk(HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main"))) {
                 all.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
             }
         }

@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.SignedRequests;
+import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.app.cli.submit.Bar;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;

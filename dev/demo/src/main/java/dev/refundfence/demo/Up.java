@@ -1,8 +1,8 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.DatabaseStart;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.LocalStack;
+import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.services.DetachedStack;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;

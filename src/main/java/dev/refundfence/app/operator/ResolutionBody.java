@@ -1,0 +1,97 @@
+package dev.refundfence.app.operator;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.review.Proposal;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.Subject;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The body of a proposed resolution. The operator's name comes from the login, never from the body. */
+public record ResolutionBody(
+        @Nullable String resolution,
+        @Nullable String version,
+        @Nullable String evidence,
+        @Nullable String reason,
+        @Nullable String providerRefundId,
+        @Nullable Long movedMinor,
+        @Nullable String movedCurrency,
+        @Nullable Long outflow,
+        @Nullable Long caseId) {
+
+    /** In characters: enough for a reference and a sentence, and short enough to discourage pasting secrets. */
+    static final int MAX_TEXT_LENGTH = 500;
+
+    private static final int MAX_ID_LENGTH = 255;
+
+    /** Throws a {@link ProblemException} that names the first field which is missing or malformed. */
+    public Proposal proposal(Subject subject, String operator) {
+        Resolution wanted = wanted();
+        if (version == null || !version.matches("[0-9a-f]{32}")) {
+            throw StrictJson.invalid(
+                    "version must be the version that you saw when you looked at the refund or payment");
+        }
+        Proposal.Details details = details(wanted);
+        var grounds = new Proposal.Grounds(text("evidence", evidence), text("reason", reason));
+        try {
+            return new Proposal(subject, version, wanted, details, grounds, operator);
+        } catch (IllegalArgumentException misplaced) {
+            throw StrictJson.invalid(String.valueOf(misplaced.getMessage()));
+        }
+    }
+
+    public Resolution wanted() {
+        return Stream.of(Resolution.values())
+                .filter(known -> known.word().equals(resolution))
+                .findAny()
+                .orElseThrow(() -> StrictJson.invalid("resolution must be one of "
+                        + Stream.of(Resolution.values()).map(Resolution::word).collect(Collectors.joining(", "))));
+    }
+
+    private Proposal.Details details(Resolution wanted) {
+        if (wanted == Resolution.CONFIRM_SUCCEEDED) {
+            requireProviderRefundId();
+        }
+        if (movedMinor != null && (movedMinor <= 0 || movedMinor > Money.MAX_MINOR)) {
+            throw new ProblemException(
+                    OperatorProblem.MOVED_MINOR_INVALID,
+                    "moved_minor must be from 1 to " + Money.MAX_MINOR + ", in minor units");
+        }
+        if (movedCurrency != null && (movedMinor == null || !Money.isCurrency(movedCurrency))) {
+            throw StrictJson.invalid("moved_currency must be an upper-case ISO 4217 code, and needs moved_minor");
+        }
+        return new Proposal.Details(providerRefundId, movedMinor, movedCurrency, outflow, caseId);
+    }
+
+    private void requireProviderRefundId() {
+        if (providerRefundId == null || providerRefundId.isBlank()) {
+            throw new ProblemException(
+                    OperatorProblem.PROVIDER_REFUND_ID_MISSING,
+                    "provider_refund_id must name the provider's refund that moved it");
+        }
+        if (providerRefundId.length() > MAX_ID_LENGTH) {
+            throw new ProblemException(
+                    OperatorProblem.PROVIDER_REFUND_ID_TOO_LONG,
+                    "provider_refund_id has at most " + MAX_ID_LENGTH + " characters");
+        }
+        if (!providerRefundId.matches("[\\x21-\\x7e]+")) {
+            throw StrictJson.invalid("provider_refund_id must be of visible ASCII characters, without blanks");
+        }
+    }
+
+    /** Returns an {@code evidence} or {@code reason}; throws a {@link ProblemException} if it is empty or too long. */
+    public static String text(String field, @Nullable String value) {
+        if (value == null || value.isBlank()) {
+            throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");
+        }
+        if (value.length() > MAX_TEXT_LENGTH) {
+            throw new ProblemException(
+                    OperatorProblem.of(field, "too_long"),
+                    field + " has at most " + MAX_TEXT_LENGTH + " characters; give a reference");
+        }
+        return value;
+    }
+}

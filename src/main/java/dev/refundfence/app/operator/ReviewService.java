@@ -1,0 +1,90 @@
+package dev.refundfence.app.operator;
+
+import dev.refundfence.app.temporal.WorkflowWaker;
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.store.review.ResolutionAnswer;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.Subject;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes operators' decisions to {@link Resolutions}, which checks them, and wakes the refund's workflow afterwards. Refusals are thrown
+ * as {@link ProblemException}. Thread-safe.
+ */
+public final class ReviewService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReviewService.class);
+
+    private final Resolutions resolutions;
+    private final WorkflowWaker waker;
+    private final Resolutions.Manner manner;
+
+    public ReviewService(Resolutions resolutions, WorkflowWaker waker, Resolutions.Manner manner) {
+        this.resolutions = resolutions;
+        this.waker = waker;
+        this.manner = manner;
+    }
+
+    /** This service, for a request that decides many refunds. */
+    public ReviewService forBulk() {
+        return new ReviewService(resolutions, waker, Resolutions.Manner.IN_BULK);
+    }
+
+    /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
+    public record Outcome(long id, String status) {}
+
+    public Standing standing(Subject subject) {
+        Standing standing = resolutions.standing(subject);
+        if (standing == null) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
+        }
+        return standing;
+    }
+
+    public Outcome resolve(Subject subject, ResolutionBody body, String operator) {
+        return outcome(resolutions.propose(body.proposal(subject, operator), manner));
+    }
+
+    /** {@code effect} is the effect on the money, as it was shown to the approver. */
+    public Outcome approve(long id, String effect, String operator) {
+        return outcome(resolutions.approve(id, effect, operator, manner));
+    }
+
+    public Outcome reject(long id, @Nullable String reason, String operator) {
+        return outcome(resolutions.reject(id, ResolutionBody.text("reason", reason), operator));
+    }
+
+    private Outcome outcome(ResolutionAnswer answer) {
+        Outcome outcome = switch (answer) {
+            case ResolutionAnswer.Applied applied -> {
+                // Also for a repeat: the first request may have ended in an unknown COMMIT.
+                if (applied.jobId() != null) {
+                    waker.wake(applied.jobId());
+                }
+                yield new Outcome(applied.id(), "applied");
+            }
+            case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
+            case ResolutionAnswer.Rejected(long id) -> new Outcome(id, "rejected");
+            case ResolutionAnswer.Refused refused -> throw problem(refused);
+        };
+        LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
+        return outcome;
+    }
+
+    /** A refusal as the API and the desk report it. */
+    public static ProblemException problem(ResolutionAnswer.Refused refused) {
+        ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
+                ? RequestProblem.NOT_FOUND
+                : OperatorProblem.valueOf(refused.obstacle().name());
+        Duration retryAfter = refused.retryAfter();
+        return retryAfter == null
+                ? new ProblemException(code, refused.detail())
+                : new ProblemException(code, refused.detail(), retryAfter);
+    }
+}

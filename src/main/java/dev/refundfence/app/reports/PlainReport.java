@@ -1,0 +1,51 @@
+package dev.refundfence.app.reports;
+
+import dev.refundfence.app.files.Columns;
+import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.app.files.CsvRow;
+import dev.refundfence.refund.Money;
+import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.refund.SettlementLine.Status;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Our own form, for a provider whose reports have no reader. */
+final class PlainReport extends Report {
+
+    static final Columns COLUMNS =
+            new Columns(List.of("provider_refund_id", "amount_minor", "currency", "status"), List.of("provider_key"));
+
+    PlainReport(CsvFile csv, String account) {
+        super(csv, account);
+        List<String> faults = COLUMNS.faults(csv.header());
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", faults) + ". The header must be " + COLUMNS);
+        }
+    }
+
+    @Override
+    SettlementLine read(CsvRow row) {
+        return new SettlementLine(
+                row.number(),
+                row.optional("provider_key"),
+                Fields.id(row, "provider_refund_id"),
+                new Money(minor(row), row.text("currency")),
+                status(row));
+    }
+
+    /** The form names no payment, so it cannot show a chargeback. */
+    private static Status status(CsvRow row) {
+        return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
+                .filter(status -> status.word().equals(row.text("status")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
+    }
+
+    private static long minor(CsvRow row) {
+        try {
+            return row.whole("amount_minor");
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(wrong.getMessage() + Fields.AS_DOWNLOADED, wrong);
+        }
+    }
+}

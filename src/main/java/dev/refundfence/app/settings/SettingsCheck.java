@@ -1,0 +1,76 @@
+package dev.refundfence.app.settings;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.ResolvableType;
+
+/** Binds and validates the settings before start-up. Spring's own binding would stop at the first type error. */
+public final class SettingsCheck implements BindHandler {
+
+    private static final int LAST_PORT = 65_535;
+
+    private final List<String> faults = new ArrayList<>();
+
+    private SettingsCheck() {}
+
+    /** Returns all errors, each with its key and the fix. Values are omitted, because one may be a misplaced secret. */
+    public static List<String> faults(Binder settings) {
+        SettingsCheck check = new SettingsCheck();
+        RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
+        for (String key : List.of("server.port", "management.server.port")) {
+            settings.bind(key, Bindable.of(Integer.class), check)
+                    .ifBound(port -> SettingsRules.require(
+                            check.faults, port <= LAST_PORT, key + " must be at most " + LAST_PORT));
+        }
+        settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
+                .ifBound(address -> SettingsRules.require(
+                        check.faults,
+                        address.matches("(dns|unix):\\S+|[^/\\s]+"),
+                        "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));
+        check.faults.addAll(properties.faults());
+        return check.faults;
+    }
+
+    /** Records the error. The setting keeps its default, so that the others can still be checked. */
+    @Override
+    public @Nullable Object onFailure(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
+        faults.add(fault(name, target));
+        return null;
+    }
+
+    static String fault(ConfigurationPropertyName name, Bindable<?> target) {
+        String variable =
+                name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_");
+        return name + " (" + variable + ") must be " + expected(target.getBoxedType());
+    }
+
+    private static String expected(ResolvableType type) {
+        Class<?> kind = type.toClass();
+        if (kind.isEnum()) {
+            return "one of " + Arrays.toString(kind.getEnumConstants());
+        }
+        if (kind.isRecord() || kind == Map.class) {
+            return "a group of settings, not one value (docs/configuration.md)";
+        }
+        return switch (kind.getSimpleName()) {
+            case "Duration" -> "a duration such as 500ms, 30s or 5m";
+            case "Integer", "Long" -> "a whole number";
+            case "Double" -> "a number such as 12 or 0.5";
+            case "Boolean" -> "true or false";
+            case "String" -> "text";
+            case "URI" -> "like https://host or http://host:port";
+            case "List" -> "a list, numbered from 0 without gaps, each entry " + expected(type.getGeneric());
+            default -> "a valid " + kind.getSimpleName();
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** The settings under {@code refunds}, and the checks that refuse a start with wrong ones. */
+@NullMarked
+package dev.refundfence.app.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package dev.refundfence.app.settlement;
+
+import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.app.text.Cells;
+import dev.refundfence.refund.Money;
+import dev.refundfence.store.settlement.Statement;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Prints the statement of a settlement file as text that can be filed. */
+public record StatementText(PrintWriter out, JsonNode statement) {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final List<String> SUMS =
+            List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books", "carried_over");
+
+    private static final JsonMapper AS_IN_THE_API = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .build();
+
+    /** The text that the command prints for this statement. */
+    public static String of(Statement statement) {
+        StringWriter text = new StringWriter();
+        new StatementText(new PrintWriter(text), AS_IN_THE_API.valueToTree(statement)).print();
+        return text.toString();
+    }
+
+    public void print() {
+        JsonNode file = statement.path("file");
+        JsonNode content = file.path("content");
+        line("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
+        line("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
+                + text(content, "refund_lines") + " refund lines)");
+        line("  SHA-256  " + text(content, "sha256"));
+        line("  brought  " + time(file, "brought_at") + " by " + text(file, "brought_by"));
+        line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
+                + time(statement, "made_at"));
+        if (content.hasNonNull("overruled")) {
+            line("  forced   although " + text(content, "overruled"));
+        }
+        if (!SettlementFormat.ofWord(text(content, "format")).marksItsEnd()) {
+            line(
+                    "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
+        }
+        if (statement.path("booked_after_last_row").asLong() > 0) {
+            line("  " + text(statement, "booked_after_last_row")
+                    + " refunds were booked after its last row and are in no file yet.");
+        }
+        totals();
+        statement.path("counts").forEach(this::differences);
+        long open = statement.path("open").asLong();
+        line("");
+        line(open == 0 ? "Nothing is open." : open + (open == 1 ? " difference is open." : " differences are open."));
+    }
+
+    private void totals() {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode total : statement.path("totals")) {
+            var row = rows.addObject();
+            for (String sum : SUMS) {
+                long count = total.path(sum).path("count").asLong();
+                Money amount = new Money(total.path(sum).path("minor").asLong(), text(total, "currency"));
+                row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
+            }
+        }
+        Cells.section(out, "Totals (and number of refunds)", rows, SUMS);
+        if (statement.path("amounts_not_compared").asLong() > 0) {
+            line("  The file has " + text(statement, "amounts_not_compared")
+                    + " refunds only in the payout's currency, so their"
+                    + " amounts were not compared. Download it with all columns.");
+        }
+        if (statement.path("refunds_before_since").asLong() > 0) {
+            line("  Left out by --since: " + text(statement, "refunds_before_since") + " refunds of the file.");
+        }
+    }
+
+    private void differences(JsonNode kind) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        List<JsonNode> differences = statement
+                .path("differences")
+                .valueStream()
+                .filter(difference -> difference.path("name").equals(kind.path("name")))
+                .toList();
+        for (JsonNode difference : differences) {
+            JsonNode books = difference.path("in_books");
+            rows.addObject()
+                    .put("open", difference.path("open").asBoolean() ? "yes" : "no")
+                    .put("refund_id", text(difference, "provider_refund_id"))
+                    .put("line", text(difference, "line"))
+                    .put("in_file", money(difference.path("in_file")))
+                    .put(
+                            "in_books",
+                            money(books.path("amount"))
+                                    + (difference.path("is_return").asBoolean() ? " back" : ""))
+                    .put("state", text(books, "state"))
+                    .put(
+                            "our_refund",
+                            books.isObject() && !books.hasNonNull("operation_key")
+                                    ? "made outside"
+                                    : text(books, "operation_key"));
+        }
+        line("");
+        line(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
+                + text(kind, "open") + " open");
+        line("  " + text(kind, "advice"));
+        Cells.print(out, rows, List.of("open", "refund_id", "line", "in_file", "in_books", "state", "our_refund"));
+        for (JsonNode difference : differences) {
+            JsonNode given = difference.path("explanation");
+            if (given.isObject()) {
+                line("  " + text(difference, "provider_refund_id") + " explained by " + text(given, "by") + ", "
+                        + time(given, "at") + ": " + text(given, "reason"));
+            }
+        }
+        if (kind.path("not_listed").asLong() > 0) {
+            line("  and " + text(kind, "not_listed") + " more, which are listed once these are cleared");
+        }
+    }
+
+    private void line(String text) {
+        out.println(Cells.clean(text));
+    }
+
+    private static String money(JsonNode money) {
+        return money.isObject() ? new Money(money.path("minor").asLong(), text(money, "currency")).toString() : "-";
+    }
+
+    private static String time(JsonNode object, String field) {
+        return TIME.format(Instant.parse(text(object, field)));
+    }
+
+    private static String text(JsonNode object, String field) {
+        return object.hasNonNull(field) ? object.path(field).asString() : "-";
+    }
+}

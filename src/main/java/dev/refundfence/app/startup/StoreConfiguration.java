@@ -1,0 +1,255 @@
+package dev.refundfence.app.startup;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.PaymentReader;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.database.MetricListener;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.FencedCalls;
+import dev.refundfence.store.job.FencedWrites;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.operations.DeskSessions;
+import dev.refundfence.store.operations.OverdueRefunds;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.outbox.Outbox;
+import dev.refundfence.store.outbox.UndeliveredEvents;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Registrations;
+import dev.refundfence.store.query.AuditLog;
+import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.store.review.Approvals;
+import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.Reviews;
+import dev.refundfence.store.review.Staff;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Creates the store's beans. The database is checked before any of them uses it. */
+@Configuration(proxyBeanMethods = false)
+class StoreConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
+
+    @Bean(destroyMethod = "close")
+    HikariDataSource dataSource(RefundsProperties properties) {
+        return DatabaseStart.open(properties.db());
+    }
+
+    @Bean
+    Transactions transactions(DataSource dataSource, MetricListener listener) {
+        return new Transactions(dataSource, listener);
+    }
+
+    @Bean
+    RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
+        return DatabaseStart.openForRequests(properties.db(), transactions);
+    }
+
+    @Bean
+    Bulkhead bulkhead(RefundsProperties properties) {
+        return new Bulkhead(properties.db().requestTimeout());
+    }
+
+    @Bean
+    DailyLimits dailyLimits(RefundsProperties properties) {
+        Map<String, Map<String, Long>> limits = new HashMap<>();
+        properties.clients().forEach((scope, client) -> {
+            limits.put(scope, client.limits());
+            if (client.limits().isEmpty()) {
+                // Warn, because a misspelt or empty setting also ends up here.
+                LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
+            }
+        });
+        return new DailyLimits(limits);
+    }
+
+    @Bean
+    RefundIntake refundIntake(
+            Transactions transactions, Providers providers, DailyLimits limits, RefundsProperties properties) {
+        return new RefundIntake(
+                transactions,
+                contracts(providers),
+                limits,
+                properties.approval().above());
+    }
+
+    @Bean
+    RefundQueries refunds(Transactions transactions) {
+        return new RefundQueries(transactions);
+    }
+
+    @Bean
+    RefundSearch refundSearch(Transactions transactions) {
+        return new RefundSearch(transactions);
+    }
+
+    @Bean
+    PaymentQueries paymentQueries(Transactions transactions) {
+        return new PaymentQueries(transactions);
+    }
+
+    @Bean
+    AuditLog auditLog(Transactions transactions) {
+        return new AuditLog(transactions);
+    }
+
+    @Bean
+    OperatorActions operatorActions(Transactions transactions) {
+        return new OperatorActions(transactions);
+    }
+
+    @Bean
+    Payments payments(Transactions transactions) {
+        return new Payments(transactions);
+    }
+
+    @Bean
+    Registrations registrations(Payments payments, Providers providers) {
+        return new Registrations(
+                payments,
+                accounts(providers),
+                (name, payment) -> providers.get(name).requirePaymentId(payment));
+    }
+
+    @Bean
+    Cancellations cancellations(Transactions transactions) {
+        return new Cancellations(transactions);
+    }
+
+    @Bean
+    Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
+        return new Claims(transactions, new Claims.Holder(workerName(), properties.lease()), accounts(providers));
+    }
+
+    @Bean
+    Holds holds(Transactions transactions) {
+        return new Holds(transactions);
+    }
+
+    @Bean
+    FencedCalls calls(Transactions transactions, Providers providers) {
+        return new FencedCalls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
+    }
+
+    @Bean
+    EvidenceInbox evidenceInbox(Transactions transactions) {
+        return new EvidenceInbox(transactions);
+    }
+
+    @Bean
+    FencedWrites writes(Transactions transactions, Providers providers) {
+        return new FencedWrites(transactions, workerName(), contracts(providers));
+    }
+
+    @Bean
+    Reviews reviews(Transactions transactions) {
+        return new Reviews(transactions);
+    }
+
+    @Bean
+    Staff staff(RefundsProperties properties) {
+        return new Staff(
+                properties.operators().stream()
+                        .collect(Collectors.toMap(
+                                operator -> operator.name(),
+                                operator -> Stream.of(Staff.Role.values())
+                                        .filter(role -> operator.roles()
+                                                .contains(role.name().toLowerCase(Locale.ROOT)))
+                                        .collect(Collectors.toSet()))),
+                properties.review().fourEyesAbove());
+    }
+
+    @Bean
+    Resolutions resolutions(Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff) {
+        var reader = new PaymentReader(providers, inbox);
+        return new Resolutions(
+                transactions, contracts(providers), query -> reader.read(query).read(), staff);
+    }
+
+    @Bean
+    Approvals approvals(Transactions transactions, DailyLimits limits, Staff staff) {
+        return new Approvals(transactions, limits, staff);
+    }
+
+    @Bean
+    Outbox outbox(Transactions transactions) {
+        return new Outbox(transactions);
+    }
+
+    @Bean
+    UndeliveredEvents undeliveredEvents(Transactions transactions) {
+        return new UndeliveredEvents(transactions);
+    }
+
+    @Bean
+    SeenNonces seenNonces(Transactions transactions) {
+        return new SeenNonces(transactions);
+    }
+
+    @Bean
+    ProviderControls providerControls(Transactions transactions) {
+        return new ProviderControls(transactions);
+    }
+
+    /** A session is checked in a filter, before {@link RequestPools} chooses the request's pool. */
+    @Bean
+    DeskSessions deskSessions(RequestPools pools) {
+        return new DeskSessions(new Transactions(pools.reads()), new Transactions(pools.writes()));
+    }
+
+    @Bean
+    ServerIdentity serverIdentity(Transactions transactions) {
+        return new ServerIdentity(transactions);
+    }
+
+    @Bean
+    OverdueRefunds overdueRefunds(Transactions transactions, Providers providers) {
+        return new OverdueRefunds(transactions, accounts(providers));
+    }
+
+    private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {
+        return name -> {
+            ProviderGateway gateway = providers.find(name);
+            return gateway == null ? null : gateway.contract();
+        };
+    }
+
+    private static Function<String, @Nullable String> accounts(Providers providers) {
+        return name -> {
+            ProviderGateway gateway = providers.find(name);
+            return gateway == null ? null : gateway.account();
+        };
+    }
+
+    /** Process id and host, stored in {@code refund_attempts.worker}. For diagnosis only: no decision reads it. */
+    private static String workerName() {
+        return ManagementFactory.getRuntimeMXBean().getName();
+    }
+}

@@ -1,0 +1,217 @@
+package dev.refundfence.app.temporal;
+
+import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.enums.v1.IndexedValueType;
+import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
+import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
+import io.temporal.api.workflowservice.v1.CountWorkflowExecutionsRequest;
+import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
+import io.temporal.common.SearchAttributeKey;
+import io.temporal.serviceclient.OperatorServiceStubs;
+import io.temporal.serviceclient.OperatorServiceStubsOptions;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.net.ConnectException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** Checks that Temporal is reachable and has the namespace, and adds any missing search attributes. */
+@Component
+public class TemporalCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TemporalCheck.class);
+    private static final long TIMEOUT_SECONDS = 5;
+
+    private final WorkflowServiceStubs stubs;
+    private final OperatorServiceStubs operator;
+    private final String namespace;
+
+    TemporalCheck(WorkflowServiceStubs stubs, @Value("${spring.temporal.namespace}") String namespace) {
+        this.stubs = stubs;
+        this.operator = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
+                .setChannel(stubs.getRawChannel())
+                // The raw channel carries no API key.
+                .setGrpcMetadataProviders(stubs.getOptions().getGrpcMetadataProviders())
+                .setHeaders(stubs.getOptions().getHeaders())
+                .validateAndBuildWithDefaults());
+        this.namespace = namespace;
+    }
+
+    /**
+     * Refuses the start, naming the fix, if the server cannot be used.
+     *
+     * @return whether the server supports task queue rate limits; the embedded one does not
+     */
+    boolean refuseIfUnfit() {
+        try {
+            describeNamespace();
+        } catch (StatusRuntimeException e) {
+            throw StartRefusedException.serviceMissing(where() + " cannot be used: " + cause(e) + "\n" + fix(e), e);
+        }
+        try {
+            addMissingSearchAttributes();
+            return true;
+        } catch (StatusRuntimeException refused) {
+            // ALREADY_EXISTS: another instance added them just now.
+            return refused.getStatus().getCode() == Status.Code.ALREADY_EXISTS || checkBySearching(refused);
+        }
+    }
+
+    private String where() {
+        return "Namespace '" + namespace + "' of Temporal at " + address();
+    }
+
+    private static String cause(StatusRuntimeException e) {
+        return e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause().getMessage() + ")");
+    }
+
+    private String fix(StatusRuntimeException e) {
+        return switch (e.getStatus().getCode()) {
+            case NOT_FOUND ->
+                "Correct TEMPORAL_NAMESPACE, or run: temporal operator namespace create --namespace " + namespace;
+            case UNAUTHENTICATED, PERMISSION_DENIED ->
+                "Set TEMPORAL_API_KEY or TEMPORAL_TLS_* to credentials that may write to TEMPORAL_NAMESPACE.";
+            default ->
+                e.getCause() instanceof ConnectException
+                        ? "It does not answer. Start it (./refunds up does), or correct TEMPORAL_ADDRESS."
+                        : "Check that TEMPORAL_ADDRESS is host:port of its gRPC service, and that TEMPORAL_TLS and"
+                                + " TEMPORAL_TLS_* match the server.";
+        };
+    }
+
+    /** Throws the gRPC error unless the namespace is reachable within a few seconds. */
+    public void describeNamespace() {
+        var unused = stubs.blockingStub()
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .describeNamespace(DescribeNamespaceRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .build());
+    }
+
+    public String address() {
+        return stubs.getOptions().getTarget();
+    }
+
+    /** If Temporal loses its data, it also loses our search attributes and rejects every run that sets one. */
+    @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
+    void keepSearchAttributes() {
+        try {
+            addMissingSearchAttributes();
+        } catch (StatusRuntimeException unavailable) {
+            LOG.debug("search attributes could not be checked, will retry: {}", unavailable.getStatus());
+        }
+    }
+
+    private void addMissingSearchAttributes() {
+        Map<String, IndexedValueType> missing = missing();
+        if (!missing.isEmpty()) {
+            LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
+            var unused = operator.blockingStub()
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
+                            .setNamespace(namespace)
+                            .putAllSearchAttributes(missing)
+                            .build());
+        }
+    }
+
+    /**
+     * Temporal Cloud and the default authorizer deny OperatorService to workers. Returns the same as {@link
+     * #refuseIfUnfit}.
+     */
+    private boolean checkBySearching(StatusRuntimeException refused) {
+        String commands;
+        try {
+            commands = RefundSearchAttributes.ALL.stream()
+                    .filter(key -> !isSearchable(key))
+                    .map(key -> "\n    temporal operator search-attribute create --namespace " + namespace + " --name "
+                            + key.getName() + " --type " + type(key.getValueType()))
+                    .collect(Collectors.joining());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                // The embedded test server cannot search. The code that starts it adds our attributes.
+                LOG.warn(
+                        "Temporal at {} is embedded: its search attributes are not checked, and it has"
+                                + " no rate limits, so each instance makes as many calls a second as a provider's limit"
+                                + " allows",
+                        address());
+                return false;
+            }
+            LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", cause(e), wanted());
+            return true;
+        }
+        if (!commands.isEmpty()) {
+            throw StartRefusedException.serviceMissing(
+                    where() + " lacks search attributes, and we cannot add them: " + cause(refused)
+                            + "\nLet an administrator add them (on Temporal Cloud in the namespace's settings):"
+                            + commands,
+                    refused);
+        }
+        return true;
+    }
+
+    /** A query that names an unknown attribute is invalid. */
+    private boolean isSearchable(SearchAttributeKey<?> key) {
+        String value = key.getValueType() == IndexedValueType.INDEXED_VALUE_TYPE_INT ? "-1" : "'none'";
+        try {
+            var unused = stubs.blockingStub()
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .countWorkflowExecutions(CountWorkflowExecutionsRequest.newBuilder()
+                            .setNamespace(namespace)
+                            .setQuery(key.getName() + " = " + value)
+                            .build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static String type(IndexedValueType type) {
+        return StringUtils.capitalize(
+                type.name().replace("INDEXED_VALUE_TYPE_", "").toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
+    Map<String, IndexedValueType> missing() {
+        Map<String, IndexedValueType> missing = wanted();
+        operator.blockingStub()
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .build())
+                .getCustomAttributesMap()
+                .forEach((name, found) -> {
+                    IndexedValueType needed = missing.remove(name);
+                    if (needed != null && needed != found) {
+                        throw StartRefusedException.serviceMissing(
+                                where() + " has the search attribute " + name + " as " + type(found)
+                                        + ".\nRemove it and create it as " + type(needed)
+                                        + ", or use another namespace.",
+                                null);
+                    }
+                });
+        return missing;
+    }
+
+    private static Map<String, IndexedValueType> wanted() {
+        Map<String, IndexedValueType> wanted = new LinkedHashMap<>();
+        for (SearchAttributeKey<?> key : RefundSearchAttributes.ALL) {
+            wanted.put(key.getName(), key.getValueType());
+        }
+        return wanted;
+    }
+}

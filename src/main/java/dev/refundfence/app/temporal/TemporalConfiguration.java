@@ -1,0 +1,186 @@
+package dev.refundfence.app.temporal;
+
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.app.limits.RateLimits;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.provider.Providers;
+import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.RateLimitedClaims;
+import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.store.operations.ServerIdentity;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.workflow.contract.RefundDataConverter;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.client.WorkflowClient;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.envconfig.ClientConfigProfile;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.temporal.spring.boot.TemporalOptionsCustomizer;
+import io.temporal.spring.boot.WorkerOptionsCustomizer;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
+import io.temporal.worker.WorkerOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Configures Temporal: the connection, the data converter, worker sizes, and one gate worker per provider. */
+@Configuration(proxyBeanMethods = false)
+class TemporalConfiguration {
+
+    // A gate claim is one short transaction, so a few pollers sustain any realistic rate.
+    private static final int GATE_POLLERS = 4;
+    // Kept small, so that a backlog stays in Temporal's order and a stall does not cause a burst.
+    private static final int GATE_SLOTS = 8;
+
+    // More concurrent steps would only wait for connections.
+    private static final int DATABASE_STEPS = 64;
+    // Waiting runs beyond this number are evicted, and replayed when they wake.
+    private static final int CACHED_RUNS = 1_000;
+
+    /** Reads the API key and TLS settings from Temporal's standard environment variables. */
+    @Bean
+    TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> standardEnvironment() {
+        return ours -> {
+            try {
+                WorkflowServiceStubsOptions theirs = ClientConfigProfile.load().toWorkflowServiceStubsOptions();
+                return WorkflowServiceStubsOptions.newBuilder(theirs)
+                        .setTarget(ours.build().getTarget());
+            } catch (IOException | RuntimeException e) {
+                throw StartRefusedException.wrongConfiguration(List.of(
+                        "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
+                                + NestedExceptionUtils.getMostSpecificCause(e)));
+            }
+        };
+    }
+
+    @Bean
+    DataConverter dataConverter() {
+        return RefundDataConverter.create();
+    }
+
+    @Bean(destroyMethod = "close")
+    WorkflowWaker workflowWaker(WorkflowClient client, RefundQueries refunds) {
+        return new WorkflowWaker(
+                refund -> RefundStarts.startEagerly(client, refund),
+                refund -> RefundStarts.wake(client, refund),
+                refunds);
+    }
+
+    @Bean
+    RateLimits rateLimits(
+            Providers providers, RefundsProperties properties, ProviderControls controls, GateQueues queues) {
+        Map<String, Double> rates = new TreeMap<>();
+        for (String provider : providers.names()) {
+            RefundsProperties.Provider settings = properties.providers().get(provider);
+            Double configured = settings == null ? null : settings.callsPerSecond();
+            rates.put(
+                    provider,
+                    configured != null
+                            ? configured
+                            : providers.get(provider).contract().wire().callsPerSecond());
+        }
+        return new RateLimits(
+                rates,
+                controls,
+                (provider, rate, why) -> queues.apply(provider, rate / providers.permitsPerCall(provider), why));
+    }
+
+    /** Runs after the gates, whose check reports an unreachable server better, and before any polling or serving. */
+    @Bean
+    @DependsOn("gateWorkers")
+    NamespaceOwner namespaceOwner(WorkflowClient client, ServerIdentity database) {
+        NamespaceOwner owner = new NamespaceOwner(
+                client.getWorkflowServiceStubs(), client.getOptions().getNamespace(), database::databaseName);
+        owner.requireOurs();
+        return owner;
+    }
+
+    @Bean
+    Workers workers(WorkerFactory factory, GateWorkers gates, Claims claims, ProviderCall calls) {
+        return new Workers(factory, gates, claims, calls);
+    }
+
+    @Bean
+    GateWorkers gateWorkers(
+            WorkflowClient client,
+            RateLimits rateLimits,
+            RateLimitedClaims rateLimitedClaims,
+            TemporalCheck check,
+            Providers providers) {
+        boolean serverLimitsRates = check.refuseIfUnfit();
+        WorkerFactory factory = WorkerFactory.newInstance(client);
+        rateLimits.current().forEach((provider, rate) -> {
+            Worker gate = factory.newWorker(
+                    TaskQueues.gate(provider),
+                    gateOptions(rate / providers.permitsPerCall(provider), serverLimitsRates));
+            gate.registerActivitiesImplementations(RefundActivitiesImpl.gate(rateLimitedClaims, provider));
+        });
+        return new GateWorkers(factory, rateLimitedClaims);
+    }
+
+    /** One worker per provider. They have their own factory, so that they can be stopped before the other workers. */
+    record GateWorkers(WorkerFactory factory, RateLimitedClaims rateLimitedClaims) {}
+
+    private static WorkerOptions gateOptions(double callsPerSecond, boolean serverLimitsRates) {
+        WorkerOptions.Builder options = WorkerOptions.newBuilder()
+                // The server enforces this for the whole queue, across all workers.
+                .setMaxTaskQueueActivitiesPerSecond(callsPerSecond)
+                .setMaxConcurrentActivityExecutionSize(GATE_SLOTS)
+                .setMaxConcurrentActivityTaskPollers(GATE_POLLERS);
+        return serverLimitsRates
+                ? options.build()
+                : options.setMaxWorkerActivitiesPerSecond(callsPerSecond).build();
+    }
+
+    /**
+     * The number of workflow task slots. A call occupies one, so each provider adds as many as its calls can fill. An
+     * unresponsive provider then cannot starve the others.
+     */
+    record Slots(int count) {}
+
+    @Bean
+    Slots slots(Providers providers, RateLimits rateLimits) {
+        return new Slots(DATABASE_STEPS
+                + rateLimits.current().entrySet().stream()
+                        .mapToInt(
+                                limit -> inFlight(providers.get(limit.getKey()).contract(), limit.getValue()))
+                        .sum());
+    }
+
+    @Bean
+    WorkerOptionsCustomizer workerOptions(Slots slots) {
+        return (options, name, queue) -> options.setMaxConcurrentWorkflowTaskExecutionSize(slots.count())
+                .setMaxConcurrentLocalActivityExecutionSize(slots.count())
+                .setMaxConcurrentActivityExecutionSize(DATABASE_STEPS)
+
+                // The default of one second fails healthy tasks on a cold or busy machine.
+                .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
+                // Workflow tasks only: a database round trip costs more on a virtual thread.
+                .setUsingVirtualThreadsOnWorkflowWorker(true);
+    }
+
+    // A run stays cached during its call. Evicting it then would block the task that needs its place.
+    @Bean
+    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(Slots slots) {
+        return options ->
+                options.setUsingVirtualWorkflowThreads(true).setWorkflowCacheSize(slots.count() + CACHED_RUNS);
+    }
+
+    /** The number of calls in flight if every call times out, plus the one-second burst that the server allows. */
+    static int inFlight(ProviderContract contract, double callsPerSecond) {
+        Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
+        return (int) Math.ceil(callsPerSecond * (longest.toMillis() / 1000.0 + 1));
+    }
+}

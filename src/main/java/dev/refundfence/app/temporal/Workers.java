@@ -1,0 +1,103 @@
+package dev.refundfence.app.temporal;
+
+import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.job.Claims;
+import dev.refundfence.store.job.RateLimitedClaims;
+import io.temporal.worker.WorkerFactory;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts the workers last and stops them first.
+ *
+ * <p>On stop, the fast lane and the gates close, so no new claims are made. Claimed refunds are finished, because no
+ * other worker may take them before their lease expires. Calls in flight end before the connection pool closes, because
+ * their replies must be stored as evidence.
+ */
+class Workers implements SmartLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
+
+    // Temporal's default. A worker that stops cancels its polls, and loses a task that was already on its way. That
+    // task may belong to a claim of this instance, and Temporal dispatches it again only after this time.
+    private static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(10);
+
+    // Claims that take longer are left to expire with their lease.
+    private static final Duration DRAIN_TIMEOUT = WORKFLOW_TASK_TIMEOUT.plusSeconds(5);
+
+    // The addition is longer than a provider's connect and read time-outs plus the time to store the reply.
+    private static final Duration STOP_TIMEOUT = DRAIN_TIMEOUT.plusSeconds(12);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final WorkerFactory factory;
+    private final WorkerFactory gates;
+    private final RateLimitedClaims rateLimitedClaims;
+    private final Claims claims;
+    private final ProviderCall calls;
+
+    Workers(WorkerFactory factory, TemporalConfiguration.GateWorkers gates, Claims claims, ProviderCall calls) {
+        this.factory = factory;
+        this.gates = gates.factory();
+        this.rateLimitedClaims = gates.rateLimitedClaims();
+        this.claims = claims;
+        this.calls = calls;
+    }
+
+    @Override
+    public void start() {
+        factory.start();
+        gates.start();
+        LOG.info("workers are polling");
+    }
+
+    @Override
+    public void stop() {
+        long started = System.nanoTime();
+        rateLimitedClaims.closeFastLane();
+        // Wait for termination: a claim made after the last check below would be left behind.
+        gates.shutdown();
+        gates.awaitTermination(DRAIN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+        int left = awaitEndOfClaims(started);
+        factory.shutdown();
+        factory.awaitTermination(STOP_TIMEOUT.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
+        while (calls.unstoredResults() > 0 && System.nanoTime() - started < STOP_TIMEOUT.toNanos()) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        if (calls.unstoredResults() > 0) {
+            LOG.warn(
+                    "{} replies could not be stored; they are in the log, and will be looked up",
+                    calls.unstoredResults());
+        } else if (factory.isTerminated()) {
+            LOG.info("workers have stopped; no call was in flight, and {} claims are left to their lease", left);
+        } else {
+            LOG.warn(
+                    "a call was still in flight after {} s; its reply may be lost and will be looked up",
+                    STOP_TIMEOUT.toSeconds());
+        }
+    }
+
+    private int awaitEndOfClaims(long started) {
+        try {
+            int left = claims.held();
+            while (left > 0 && System.nanoTime() - started < DRAIN_TIMEOUT.toNanos()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                left = claims.held();
+            }
+            return left;
+        } catch (DatabaseFailedException e) {
+            LOG.warn("open claims could not be counted: {}", e.getMessage());
+            return 0;
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return factory.isStarted() && !factory.isShutdown();
+    }
+}

@@ -1,0 +1,5 @@
+/** Formats text for a terminal. */
+@NullMarked
+package dev.refundfence.app.text;
+
+import org.jspecify.annotations.NullMarked;

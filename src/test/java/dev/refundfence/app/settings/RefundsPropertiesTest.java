@@ -1,0 +1,351 @@
+package dev.refundfence.app.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.startup.ProvidersConfiguration;
+import dev.refundfence.http.webhook.Webhook;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ledger.LedgerGateway;
+import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ClassPathResource;
+
+/** The validation of the settings, and the documented defaults. */
+class RefundsPropertiesTest {
+
+    private static final String STRIPE = "refunds.providers.stripe.";
+
+    private static final Map<String, String> WORKING = Map.of(
+            "refunds.db.url", "jdbc:mysql://h:3306/refunds",
+            "refunds.db.user", "app",
+            "refunds.providers.ledger.secret", "s".repeat(32));
+
+    @Test
+    void defaults_are_the_documented_ones_and_have_no_fault() {
+        RefundsProperties properties = bind(Map.of());
+
+        assertThat(properties.faults()).isEmpty();
+        assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(properties.sweepAfter()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(properties.providers().get("ledger").readTimeoutOr(LedgerGateway.CONTRACT))
+                .isEqualTo(Duration.ofSeconds(3));
+        assertThat(properties.providers().get("ledger").account()).isEqualTo("default");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "refunds.lease|0s",
+                "refunds.db.request-timeout|1s",
+                "refunds.db.url|mysql://h/refunds",
+                "refunds.db.url|jdbc:mysql://h:3306",
+                "refunds.db.migration-password|any",
+                "refunds.lease|45s",
+                "refunds.lease|9s",
+                "refunds.sweep-every|0s",
+                "refunds.sweep-after|-1s",
+                "refunds.providers.ledger.type|paypal",
+                "refunds.providers.ledger.base-url|ledger:8090",
+                "refunds.providers.ledger.client|Not A Scope",
+                "refunds.providers.ledger.secret|too short",
+                "refunds.providers.ledger.webhook-secrets|too short",
+                "refunds.providers.ledger.connect-timeout|0s",
+                "refunds.providers.ledger.connect-timeout|27s",
+                "refunds.providers.ledger.read-timeout|0s",
+                "refunds.providers.ledger.read-timeout|10s",
+                "refunds.providers.ledger.calls-per-second|0",
+                "refunds.providers.ledger.contract.key-life|-1s",
+                "refunds.providers.ledger.contract.visibility-delay|-1s",
+                "refunds.providers.ledger.contract.not-found-times|0",
+                "refunds.providers.ledger.contract.not-found-span|-1s",
+                "refunds.providers.ledger.contract.max-requests-per-lookup|0",
+                "refunds.providers.ledger.contract.max-requests-per-lookup|9",
+                "refunds.providers.ledger.contract.polling|0s",
+                "refunds.providers.ledger.contract.pending-for|-1s",
+                "refunds.providers.ledger.contract.unknown-for|-1s",
+                "refunds.providers.ledger.contract.max-in-flight|-1s",
+                "refunds.signature-window|0s",
+                "refunds.clients.shop.secrets|too short",
+                "refunds.clients.shop.requests-per-second|0",
+                "refunds.review.four-eyes-above.TWD|-1",
+                "refunds.review.four-eyes-above.dollars|1",
+                "refunds.approval.above.EUR|-1",
+                "refunds.approval.above.ERU|1",
+                "refunds.events.webhook.url|ftp://shop/hook",
+                "refunds.events.webhook.secret|too short",
+            })
+    void impossible_setting_is_a_fault_that_names_it(String key, String value) {
+        String setting = key.substring(key.lastIndexOf('.') + 1);
+        assertThat(faults(Map.of(key, value)))
+                .anySatisfy(fault -> assertThat(fault).contains(setting));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            nullValues = "none",
+            value = {
+                "'',{noop}12345678901234567890123456789012,viewer,name",
+                "ann lee,{noop}12345678901234567890123456789012,viewer,name",
+                "ann,'',viewer,password",
+                "ann,{noop},viewer,password",
+                "ann,{noop}1234567890123456789012345678901,viewer,password",
+                "ann,12345678901234567890123456789012,viewer,password",
+                "ann,{bcrypt}$2a$04$12345678901234567890123456789012345678901234567890123,viewer,password",
+                "ann,{noop}12345678901234567890123456789012,root,roles",
+                "ann,{noop}12345678901234567890123456789012,'',roles",
+                "ann,{bcrypt}$2a$12$12345678901234567890123456789012345678901234567890123,approver,none",
+            })
+    void operator_who_could_be_guessed_is_a_fault(String name, String password, String roles, String fault) {
+        String key = "refunds.operators[0].";
+        List<String> faults = faults(Map.of(key + "name", name, key + "password", password, key + "roles", roles));
+
+        if (fault == null) {
+            assertThat(faults).isEmpty();
+        } else {
+            assertThat(faults).singleElement().asString().startsWith(key + fault);
+        }
+    }
+
+    @Test
+    void operator_names_are_case_insensitive() {
+        String secret = "{noop}" + "s".repeat(32);
+        assertThat(faults(Map.of(
+                        "refunds.operators[0].name",
+                        "ann",
+                        "refunds.operators[0].password",
+                        secret,
+                        "refunds.operators[0].roles",
+                        "viewer",
+                        "refunds.operators[1].name",
+                        "ANN",
+                        "refunds.operators[1].password",
+                        secret,
+                        "refunds.operators[1].roles",
+                        "viewer")))
+                .singleElement()
+                .asString()
+                .contains("twice");
+    }
+
+    @Test
+    void stripe_needs_a_key_and_the_name_of_its_account_and_says_both_at_once() {
+        assertThat(faults(Map.of(STRIPE + "type", "stripe", STRIPE + "webhook-secrets", "hidden")))
+                .hasSize(3)
+                .anySatisfy(fault -> assertThat(fault).startsWith(STRIPE + "api-key"))
+                .anySatisfy(fault -> assertThat(fault).startsWith(STRIPE + "account"))
+                .anySatisfy(fault ->
+                        assertThat(fault).startsWith(STRIPE + "webhook-secrets").doesNotContain("hidden"));
+        assertThat(faults(Map.of(STRIPE + "type", "stripe", STRIPE + "api-key", "pk_live_1", STRIPE + "account", "a")))
+                .singleElement()
+                .asString()
+                .startsWith(STRIPE + "api-key")
+                .doesNotContain("pk_live_1");
+    }
+
+    @Test
+    void provider_that_is_switched_off_is_not_checked() {
+        assertThat(faults(Map.of(STRIPE + "enabled", "false", STRIPE + "api-key", "revoked")))
+                .isEmpty();
+    }
+
+    @Test
+    void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
+        Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
+                .matcher(
+                        Files.readString(Path.of(System.getProperty("refunds.home", ".."), "docs/providers/stripe.md")))
+                .results()
+                .forEach(line -> variables.put(line.group(1), line.group(2).replace("…", "hidden".repeat(6))));
+        RefundsProperties properties = new Binder(ConfigurationPropertySources.from(List.of(
+                        new SystemEnvironmentPropertySource("systemEnvironment", variables),
+                        new YamlPropertySourceLoader()
+                                .load("defaults", new ClassPathResource("application.yml"))
+                                .getFirst())))
+                .bind("refunds", RefundsProperties.class)
+                .get();
+
+        assertThat(properties.faults()).isEmpty();
+        assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
+        ProviderGateway stripe =
+                new ProvidersConfiguration().providers(properties).get("stripe");
+        assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
+        assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
+    }
+
+    @Test
+    void stripe_account_names_the_mode_of_its_key() {
+        String stripe = "refunds.providers.stripe.";
+
+        assertThat(faults(Map.of(
+                        stripe + "type", "stripe",
+                        stripe + "api-key", "rk_test_hidden",
+                        stripe + "account", "acct_1/live")))
+                .singleElement()
+                .asString()
+                .startsWith(stripe + "account");
+    }
+
+    @Test
+    void all_faults_are_reported_at_once() {
+        assertThat(faults(Map.of("refunds.lease", "60s", "refunds.sweep-every", "0s")))
+                .hasSize(2);
+    }
+
+    @Test
+    void events_are_sent_nowhere_unless_address_and_secret_are_given_and_neither_is_printed() {
+        String url = "refunds.events.webhook.url";
+        String secret = "refunds.events.webhook.secret";
+        Map<String, String> both = Map.of(url, "https://shop/hook?token=t", secret, "whsec_" + "c2Vj".repeat(8));
+
+        assertThat(receiver(Map.of())).isEmpty();
+        assertThat(receiver(Map.of(url, "", secret, ""))).isEmpty();
+        assertThat(receiver(both)).isPresent();
+        assertThat(faults(Map.of(url, "https://shop/hook")))
+                .singleElement()
+                .asString()
+                .startsWith(secret);
+        assertThat(faults(Map.of(secret, both.get(secret))))
+                .singleElement()
+                .asString()
+                .startsWith(url);
+        assertThat(bind(both).toString()).doesNotContain("token", "c2Vj");
+    }
+
+    private static Optional<Webhook> receiver(Map<String, String> changes) {
+        assertThat(faults(changes)).isEmpty();
+        return bind(changes).events().webhook().receiver();
+    }
+
+    @Test
+    void address_is_shown_without_what_may_hold_a_password() {
+        RefundsProperties.Db db = new RefundsProperties.Db(
+                "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret",
+                "app",
+                "secret",
+                "secret",
+                Duration.ZERO);
+
+        assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");
+        assertThat(db.toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void settings_are_printed_without_their_secrets() {
+        assertThat(bind(Map.of()).toString()).contains("type=ledger").doesNotContain("sss");
+    }
+
+    @Test
+    void agreement_changes_what_it_names_and_nothing_else() {
+        var usual = bind(Map.of()).providers().get("ledger").contract().on(LedgerGateway.CONTRACT);
+        var agreed = bind(Map.of(
+                        "refunds.providers.ledger.contract.key-life", "0s",
+                        "refunds.providers.ledger.contract.polling", "7s,9s",
+                        "refunds.providers.ledger.contract.webhook-is-proof", "true"))
+                .providers()
+                .get("ledger")
+                .contract()
+                .on(LedgerGateway.CONTRACT);
+
+        assertThat(usual).isEqualTo(LedgerGateway.CONTRACT);
+        assertThat(agreed.key().life()).isZero();
+        assertThat(agreed.timeLimits().polling()).containsExactly(Duration.ofSeconds(7), Duration.ofSeconds(9));
+        assertThat(agreed.terms().webhookIsProof()).isTrue();
+        assertThat(agreed.lookup()).isEqualTo(usual.lookup());
+        assertThat(agreed.timeLimits().maxInFlight())
+                .isEqualTo(usual.timeLimits().maxInFlight());
+    }
+
+    private static List<String> faults(Map<String, String> changes) {
+        return SettingsCheck.faults(binder(changes));
+    }
+
+    private static RefundsProperties bind(Map<String, String> changes) {
+        return binder(changes).bind("refunds", RefundsProperties.class).get();
+    }
+
+    private static Binder binder(Map<String, String> changes) {
+        Map<String, String> settings = new HashMap<>(WORKING);
+        settings.putAll(changes);
+        return new Binder(new MapConfigurationPropertySource(settings));
+    }
+
+    @Test
+    void limit_in_no_currency_or_below_zero_is_a_fault() {
+        String shop = "refunds.clients.shop.";
+        assertThat(bind(Map.of(
+                                shop + "secrets",
+                                "s".repeat(32),
+                                shop + "limits.eur",
+                                "5",
+                                shop + "limits.EURO",
+                                "5",
+                                shop + "limits.USD",
+                                "-1"))
+                        .faults())
+                .map(fault -> fault.substring(0, fault.indexOf(' ')))
+                .containsExactlyInAnyOrder(shop + "limits.EURO", shop + "limits.USD");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "refunds.lease, (REFUNDS_LEASE) must be a duration",
+        "refunds.allow-unsigned-orders, true or false",
+        "refunds.providers.ledger.calls-per-second, a number",
+        "refunds.providers.ledger.base-url, https://",
+        "refunds.providers.ledger.contract.polling, a duration",
+        "refunds.providers.ledger.webhook-secrets[1], without gaps",
+        "refunds.review.four-eyes-above.eur, a whole number",
+        "refunds.clients.shop, a group",
+        "server.port, a whole number"
+    })
+    void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
+        assertThat(faults(Map.of(key, "very soon", "refunds.sweep-after", "later", "refunds.sweep-every", "0s")))
+                .hasSize(3)
+                .anySatisfy(fault -> assertThat(fault)
+                        .startsWith(key.replace("[1]", ""))
+                        .contains(fix)
+                        .doesNotContain("soon"));
+    }
+
+    @Test
+    void temporal_address_is_no_url() {
+        assertThat(faults(Map.of("spring.temporal.connection.target", "http://temporal:7233")))
+                .singleElement()
+                .asString()
+                .startsWith("TEMPORAL_ADDRESS");
+    }
+
+    @Test
+    void documentation_names_the_longest_lease() {
+        assertThat(Path.of(System.getProperty("refunds.home", ".."), "docs/configuration.md"))
+                .content()
+                .contains("at most " + CallLimits.LONGEST_LEASE.toSeconds() + "s");
+    }
+
+    @Test
+    void password_among_the_hosts_properties_is_not_shown() {
+        assertThat(RefundsProperties.Db.where("jdbc:mysql://(host=db,password=hidden)/refunds"))
+                .contains("host=db")
+                .doesNotContain("hidden");
+    }
+}

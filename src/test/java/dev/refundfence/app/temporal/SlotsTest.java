@@ -1,0 +1,31 @@
+package dev.refundfence.app.temporal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.ledger.LedgerGateway;
+import io.temporal.spring.boot.WorkerOptionsCustomizer;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
+import org.springframework.context.annotation.ConfigurationClassPostProcessor;
+
+class SlotsTest {
+
+    @Test
+    void provider_that_answers_nothing_fills_its_own_slots_and_no_more() {
+        // Three seconds to connect, three to read, and the burst.
+        assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 100)).isEqualTo(700);
+        assertThat(TemporalConfiguration.inFlight(LedgerGateway.CONTRACT, 0.5)).isEqualTo(4);
+    }
+
+    /** Without this, all providers would share the SDK's default of 200 slots. */
+    @Test
+    void worker_is_given_its_slots() {
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        new AnnotatedBeanDefinitionReader(beans).register(TemporalConfiguration.class);
+        new ConfigurationClassPostProcessor().postProcessBeanDefinitionRegistry(beans);
+
+        assertThat(beans.getBeanNamesForType(WorkerOptionsCustomizer.class, true, false))
+                .hasSize(1);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.refundfence.app.temporal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import com.google.protobuf.util.Durations;
+import dev.refundfence.services.TemporalServer;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.temporal.testserver.TestServer;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TemporalCheckTest {
+    @Test
+    void server_inside_the_jvm_is_fit_although_it_cannot_list_search_attributes() {
+        try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
+            WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setChannel(server.getChannel())
+                    .build());
+
+            assertThatCode(() -> new TemporalCheck(stubs, "default").refuseIfUnfit())
+                    .doesNotThrowAnyException();
+            stubs.shutdownNow();
+        }
+    }
+
+    /** Simulates a loss of data. Temporal refuses runs that set an unknown attribute. */
+    @Test
+    @Tag("service")
+    void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs the temporal CLI on the PATH");
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(TemporalServer.shared().address())
+                .build());
+        String namespace = newNamespace(stubs);
+        TemporalCheck check = new TemporalCheck(stubs, namespace);
+        assertThat(check.missing()).isNotEmpty();
+        check.keepSearchAttributes();
+        assertThat(check.missing()).isEmpty();
+        stubs.shutdownNow();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PERMISSION_DENIED", "UNIMPLEMENTED"})
+    @Tag("service")
+    void operator_service_is_needed_only_to_add_search_attributes(Status.Code refusal) {
+        TemporalServer server = TemporalServer.shared();
+        assumeFalse(server.isEmbedded(), "needs the temporal CLI on the PATH");
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(server.address())
+                .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(refusal)))
+                .build());
+
+        assertThat(new TemporalCheck(stubs, server.namespace()).refuseIfUnfit())
+                .as("holds rates")
+                .isTrue();
+        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::refuseIfUnfit)
+                .hasMessageContainingAll("--name RefundState --type Keyword", "--name RefundAttempt --type Int");
+        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::refuseIfUnfit)
+                .hasMessageContaining("namespace create");
+        stubs.shutdownNow();
+    }
+
+    private record NoOperatorService(Status.Code refusal) implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            if (method.getFullMethodName().contains("OperatorService")) {
+                throw refusal.toStatus().asRuntimeException();
+            }
+            return next.newCall(method, options);
+        }
+    }
+
+    private static String newNamespace(WorkflowServiceStubs stubs) {
+        String namespace = "empty-" + UUID.randomUUID();
+        var unused = stubs.blockingStub()
+                .registerNamespace(RegisterNamespaceRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .setWorkflowExecutionRetentionPeriod(Durations.fromDays(1))
+                        .build());
+        return namespace;
+    }
+}
