@@ -278,6 +278,36 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
+    void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_an_unregistered_one() {
+        chargeBack();
+        confirm(Outflow.Kind.DISPUTE);
+
+        loseOnUnregisteredPayment();
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    @Test
+    void a_chargeback_does_not_count_for_the_payment_of_its_line_after_the_provider_has_named_another() {
+        loseOnUnregisteredPayment();
+
+        chargeBack();
+
+        assertThat(books.balance().outsideMinor()).isZero();
+    }
+
+    private void chargeBack() {
+        books.inbox.storeChargeback(
+                books.source(),
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+    }
+
+    private void loseOnUnregisteredPayment() {
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of("not-" + provider.name), Dispute.Status.LOST, THIRTY, START));
+    }
+
+    @Test
     void a_read_of_a_loss_of_another_amount_beats_a_dismissal() {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);

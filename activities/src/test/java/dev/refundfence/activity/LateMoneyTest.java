@@ -273,6 +273,18 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
+    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook() {
+        shortfall();
+        refundInDashboard();
+        provider.refunds.get(1).status = Status.FAILED;
+        acceptCases();
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
     void an_accepted_shortfall_opens_again_when_a_part_of_its_money_fails() {
         shortfall();
         provider.make(null, 100);

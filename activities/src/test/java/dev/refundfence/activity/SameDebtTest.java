@@ -80,14 +80,14 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
-    void a_transfer_is_refused_on_an_id_that_the_provider_denies_and_stays_a_case_while_that_is_silent() {
+    void a_recorded_transfer_counts_before_any_read_and_stays_a_case_while_the_provider_denies_the_id_or_is_silent() {
         answer = new PaymentRead.Shown(new Money(0, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
-        books.resolutions.propose(transferOf(3_000), Resolutions.Manner.SINGLY);
-        assertThat(books.entries()).isEmpty();
-
-        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
         var proposed = (ResolutionAnswer.AwaitingApproval)
                 books.resolutions.propose(transferOf(3_000), Resolutions.Manner.SINGLY);
+        assertThat(lastQuery).isNull();
+        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.Manner.SINGLY);
+
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
         books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.Manner.SINGLY);
 
         assertThat(books.cases()).containsExactly("transfer_unapproved");

@@ -378,7 +378,8 @@ public final class PaymentBooks {
                         outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
-    Stream<Outflow> irregular() {
+    /** The outflows that count and are not plain. */
+    public Stream<Outflow> irregular() {
         return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
     }
 

@@ -79,11 +79,8 @@ public final class Disputes {
         return booked;
     }
 
-    /** A file's chargeback, with the payment that the provider has named for that dispute if the file names none. */
+    /** A file's chargeback, with the payment that the provider has named for that dispute if the file names none or another. */
     public static ReportedRefund withPayment(DSLContext sql, Origin origin, ReportedRefund line) {
-        if (!line.providerPaymentIds().isEmpty()) {
-            return line;
-        }
         List<String> ids = sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
                 .where(DISPUTE_REPORTS.PROVIDER.eq(origin.provider()))
@@ -91,7 +88,9 @@ public final class Disputes {
                 .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
                 .limit(2)
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
-        return new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status());
+        return ids.isEmpty() || line.providerPaymentIds().stream().anyMatch(ids::contains)
+                ? line
+                : new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status());
     }
 
     /** A caller's ids are unique only within a payment. */
@@ -144,8 +143,33 @@ public final class Disputes {
         PaymentsRecord payment = lock(sql, at);
         if (payment != null) {
             apply(sql, payment, dispute, earlier, shown);
+        } else {
+            takeOffWrongPayment(sql, at, dispute);
         }
         return payment != null;
+    }
+
+    /** A file may have put this dispute on a registered payment, although the provider now names another. */
+    private static void takeOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
+        if (sql.fetchExists(
+                OUTFLOWS.join(PAYMENTS)
+                        .on(PAYMENTS.SCOPE.eq(OUTFLOWS.SCOPE), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
+                Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
+                OUTFLOWS.PROVEN.isNull(),
+                PAYMENTS.PROVIDER_PAYMENT_ID.notIn(dispute.providerPaymentIds()))) {
+            var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
+            outflow.learn(
+                    new ReportedRefund(
+                            dispute.id(),
+                            dispute.providerPaymentIds(),
+                            dispute.amount(),
+                            dispute.status().ofMoney()),
+                    origin,
+                    null);
+            outflow.save();
+            outflow.recount();
+        }
     }
 
     /** Events are dated by the provider's clock, which may be ahead of ours. */

@@ -22,13 +22,13 @@ record ReadRules(Situation situation, ProviderContract contract) {
     private static final Refused WRONG_ID = new Refused(
             Obstacle.PAYMENT_UNREAD,
             "the provider shows nothing as captured under this payment's provider_payment_id: have the shop register the payment"
-                    + " with its correct id, and refund it or record the transfer there");
+                    + " with its correct id, and refund it or record the transfer there; dismiss a transfer that was recorded here");
 
     /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
     @Nullable
-    PaymentQuery query(Resolution resolution) {
+    PaymentQuery query(Resolution resolution, boolean isApproval) {
         PaymentsRecord payment = situation.payment();
-        return needsRead(resolution) && contract.showsOutflows()
+        return needsRead(resolution, isApproval) && contract.showsOutflows()
                 ? new PaymentQuery(
                         payment.getProvider(),
                         payment.getProviderAccount(),
@@ -39,12 +39,14 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 : null;
     }
 
-    private boolean needsRead(Resolution resolution) {
+    private boolean needsRead(Resolution resolution, boolean isApproval) {
         if (resolution == Resolution.RECORD_TRANSFER) {
+            // The proposal does not wait for a read, because a send could begin meanwhile.
             // A proven outflow has shown that the provider knows the payment under this id.
-            return situation.books().outflows().stream()
-                    .noneMatch(outflow -> outflow.kind() == Kind.REFUND
-                            && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
+            return isApproval
+                    && situation.books().outflows().stream()
+                            .noneMatch(outflow -> outflow.kind() == Kind.REFUND
+                                    && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
         return restsOnOtherMoney(resolution);
     }
@@ -60,8 +62,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
 
     /** What the provider has against the resolution. {@code read} is null if there is no {@link #query}. */
     @Nullable
-    Refused refusal(Resolution resolution, @Nullable Read read, boolean isApproval) {
-        Refused refused = read == null ? null : refusal(resolution, read.answer(), isApproval);
+    Refused refusal(Resolution resolution, @Nullable Read read) {
+        Refused refused = read == null ? null : refusal(resolution, read.answer());
         if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !restsOnOtherMoney(resolution)) {
             return refused;
         }
@@ -74,7 +76,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 : null;
     }
 
-    private @Nullable Refused refusal(Resolution resolution, PaymentRead read, boolean isApproval) {
+    private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
         // It moves no money, and must stay possible when the provider is gone.
         if (resolution == Resolution.ALREADY_PAID) {
             return null;
@@ -82,9 +84,9 @@ record ReadRules(Situation situation, ProviderContract contract) {
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
             return WRONG_ID;
         }
-        // The transfer has been made, so it counts at once. Its case stays open until the id is known to be right.
+        // The transfer counts already. Its case stays open until the id is known to be right.
         if (resolution == Resolution.RECORD_TRANSFER) {
-            return isApproval && read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent)
+            return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent)
                     ? new Refused(
                             Obstacle.PAYMENT_UNREAD,
                             "the provider did not show a payment under this id (" + notSent.why()

@@ -58,17 +58,21 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             case CONFIRM_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
             case DISMISS_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
             case RECORD_TRANSFER -> overrule(transfer(), Outflow.State.CONFIRMED);
-            case ACCEPT_DIFFERENCE ->
-                sql().update(CASES)
-                        .set(CASES.ACCEPTED, true)
-                        .where(CASES.ID.eq(row.getCaseId()))
-                        .execute();
+            case ACCEPT_DIFFERENCE -> accept(row.getCaseId());
             default ->
                 decide(
                         Objects.requireNonNull(locked),
                         row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
         }
         return new Applied(row.getId(), locked == null ? null : locked.row.getId(), false);
+    }
+
+    private void accept(long caseId) {
+        sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
+        Situation situation = rules.situation();
+        if (situation.isShort(situation.storedCase(caseId))) {
+            Outflows.watch(sql(), situation.books().irregular());
+        }
     }
 
     private void overrule(LockedOutflow outflow, Outflow.State state) {

@@ -146,15 +146,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     /** Only money in the books can stand in for a refund that is not paid, because only its return would open the case again. */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
-        if (named == null || named.getJobId() == null) {
+        if (named == null || !situation.isShort(named)) {
             return null;
         }
         PaymentBooks books = situation.books();
         PaymentBooks.Refund refund = books.refund(named.getJobId());
-        if (books.shortfall(refund, List.of()) == 0
-                && !CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason())) {
-            return null;
-        }
         if (situation.disputed()) {
             return DISPUTED;
         }

@@ -252,11 +252,11 @@ public final class Resolutions {
         if (refused != null) {
             return refused;
         }
-        PaymentQuery query = reads.query(resolution);
+        PaymentQuery query = reads.query(resolution, isApproval);
         if (query != null && read == null) {
             throw new ReadNeededException(query, DatabaseClock.read(situation.sql()));
         }
-        return reads.refusal(resolution, query == null ? null : read, isApproval);
+        return reads.refusal(resolution, query == null ? null : read);
     }
 
     /** Nothing else stops the decision, but its payment must be read first. Rolls the transaction back. */

@@ -137,6 +137,14 @@ record Situation(
                 .orElse(null);
     }
 
+    /** Whether the case is about a refund whose customer has too little, unless other money stands in. */
+    boolean isShort(@Nullable CasesRecord named) {
+        return named != null
+                && named.getJobId() != null
+                && (books.shortfall(books.refund(named.getJobId()), List.of()) != 0
+                        || CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason()));
+    }
+
     /** Null unless the payment has a case with this id. */
     @Nullable
     CasesRecord storedCase(@Nullable Long id) {
