@@ -285,6 +285,7 @@ class ChangingDisputesTest extends ReadablePayment {
         loseOnUnregisteredPayment();
 
         assertThat(books.balance().outsideMinor()).isZero();
+        assertThatAReadFindsItsOwnLoss();
     }
 
     @Test
@@ -294,6 +295,13 @@ class ChangingDisputesTest extends ReadablePayment {
         chargeBack();
 
         assertThat(books.balance().outsideMinor()).isZero();
+        assertThatAReadFindsItsOwnLoss();
+    }
+
+    private void assertThatAReadFindsItsOwnLoss() {
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        books.lookUp();
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
 
     private void chargeBack() {

@@ -249,7 +249,7 @@ public final class EvidenceInbox {
                     && chargeback.status() != ReportedRefund.Status.FAILED) {
                 outflow.set(OutflowStatus.NONE);
             }
-            outflow.learn(Disputes.withPayment(sql, origin, chargeback), origin, null);
+            Disputes.learnLine(sql, outflow, origin, chargeback);
             outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
             boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
             OutflowsRecord row = outflow.row();

@@ -11,6 +11,7 @@ import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.OutflowStatus;
 import dev.refundfence.refund.ReportedRefund;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;
@@ -18,6 +19,7 @@ import dev.refundfence.store.database.Transactions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -79,8 +81,8 @@ public final class Disputes {
         return booked;
     }
 
-    /** A file's chargeback, with the payment that the provider has named for that dispute if the file names none or another. */
-    public static ReportedRefund withPayment(DSLContext sql, Origin origin, ReportedRefund line) {
+    /** Applies a file's chargeback, with the payment that the provider has named for that dispute if the file names none or another. */
+    public static void learnLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
         List<String> ids = sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
                 .where(DISPUTE_REPORTS.PROVIDER.eq(origin.provider()))
@@ -88,9 +90,13 @@ public final class Disputes {
                 .and(DISPUTE_REPORTS.DISPUTE_ID.eq(line.providerRefundId()))
                 .limit(2)
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
-        return ids.isEmpty() || line.providerPaymentIds().stream().anyMatch(ids::contains)
-                ? line
-                : new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status());
+        if (ids.isEmpty() || !Collections.disjoint(ids, line.providerPaymentIds())) {
+            outflow.learn(line, origin, null);
+            return;
+        }
+        outflow.learn(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
+        // The line's id may be the mistake, and its payment the truth.
+        Outflows.readIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
     }
 
     /** A caller's ids are unique only within a payment. */
@@ -149,14 +155,14 @@ public final class Disputes {
         return payment != null;
     }
 
-    /** A file may have put this dispute on a registered payment, although the provider now names another. */
+    /** A file may have named another payment for this dispute. That one is read, because a report can lack one of its ids. */
     private static void takeOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
-        if (sql.fetchExists(
-                OUTFLOWS.join(PAYMENTS)
-                        .on(PAYMENTS.SCOPE.eq(OUTFLOWS.SCOPE), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
+        OutflowsRecord row = sql.fetchOne(
+                OUTFLOWS,
                 Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
-                OUTFLOWS.PROVEN.isNull(),
-                PAYMENTS.PROVIDER_PAYMENT_ID.notIn(dispute.providerPaymentIds()))) {
+                OUTFLOWS.PROVEN.isNull());
+        List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
+        if (!named.isEmpty() && Collections.disjoint(named, dispute.providerPaymentIds())) {
             var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
             outflow.learn(
@@ -169,6 +175,7 @@ public final class Disputes {
                     null);
             outflow.save();
             outflow.recount();
+            Outflows.readIfPassedOver(sql, outflow.row(), named);
         }
     }
 
