@@ -10,6 +10,7 @@ import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.inbox.EvidenceInbox;
+import dev.refundfence.store.payment.Balances;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
@@ -272,12 +273,19 @@ class LateMoneyTest extends ReadablePayment {
         assertThat(books.cases()).containsExactly("hint_unproven");
     }
 
-    @Test
-    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook() {
+    @ParameterizedTest
+    @CsvSource({"dashboard", "plain refund"})
+    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook(String money) {
         shortfall();
-        refundInDashboard();
-        provider.refunds.get(1).status = Status.FAILED;
+        if (money.equals("dashboard")) {
+            refundInDashboard();
+        } else {
+            assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        }
         acceptCases();
+        store.transactions.write(sql -> Balances.recount(sql, StoreFixture.SHOP.value(), provider.name));
+        assertThat(books.cases()).as("while the money is there").isEmpty();
+        provider.refunds.get(1).status = Status.FAILED;
 
         books.lookUp();
 

@@ -81,11 +81,6 @@ final class StripeReport extends Report {
         if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
             return null;
         }
-        String id = Fields.id(row, "source_id");
-        // Another kind of id together with our key would be evidence of a second payout.
-        if (!ofDispute && !id.startsWith("re_") && !id.startsWith("pyr_")) {
-            throw Fields.wrong(row, "source_id", "a refund's id, which begins with re_ or pyr_");
-        }
         Money settled = Fields.decimal(row, "gross", "currency");
         if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
             throw Fields.wrong(
@@ -94,6 +89,14 @@ final class StripeReport extends Report {
                     ofDispute
                             ? "negative for a dispute and positive for a dispute_reversal"
                             : "negative for a refund and positive for a refund_failure");
+        }
+        String id = Fields.id(row, "source_id");
+        // An id of the other kind would count as a second payout, which no report of Stripe corrects.
+        if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
+            throw Fields.wrong(
+                    row,
+                    "source_id",
+                    ofDispute ? "a dispute's id, not a refund's" : "a refund's id, which begins with re_ or pyr_");
         }
         // A charge's id alone would make the dispute look like that of somebody else's payment.
         boolean namesNoPayment = ofDispute && !csv.header().contains("payment_intent_id");

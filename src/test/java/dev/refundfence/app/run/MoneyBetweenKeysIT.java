@@ -111,15 +111,14 @@ class MoneyBetweenKeysIT {
         JsonNode page = OPERATORS.get("/refunds/between/mistyped").body();
         assertThat(page.at("/cases/0/reason").asString()).isEqualTo("paid_twice");
 
-        String version = OPERATORS.get("/payments/between/mistyped").text("version");
-        String dismissal = """
-                {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
-        OPERATORS.approve(
-                OPERATORS.post(
-                        STACK.operators().first(),
-                        "/payments/between/mistyped/resolutions",
-                        dismissal.formatted(page.at("/outflows/1/id").asLong(), version)),
-                "dismiss 400.00 EUR");
+        SHOP.awaitZero(
+                "dismissals that a look-up of the mistyped id has overtaken",
+                () -> OPERATORS.dismiss(
+                                "/payments/between/mistyped",
+                                page.at("/outflows/1/id").asLong(),
+                                "400.00 EUR")
+                        ? 0L
+                        : 1L);
         payment.comesBack();
 
         assertThat(SHOP.events("mistyped")).endsWith("refund.returned");

@@ -41,11 +41,33 @@ record OperatorProbe(Stack stack) {
     /** Fails unless the proposal waits and its approval applies it. */
     void approve(Response proposal, String effect) {
         assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
-        Response approval = post(
+        Response approval = answer(proposal, effect);
+        assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
+    }
+
+    /** Both dismiss that outflow. Returns false if the payment changed meanwhile, so that they must look again. */
+    boolean dismiss(String payment, long outflow, String amount) {
+        String body = """
+                {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
+        Response last = post(
+                stack.operators().first(),
+                payment + "/resolutions",
+                body.formatted(outflow, get(payment).text("version")));
+        if (last.text("status").equals("awaiting_approval")) {
+            last = answer(last, "dismiss " + amount);
+        }
+        boolean applied = last.text("status").equals("applied");
+        assertThat(applied || last.text("code").equals("review_changed"))
+                .as("%s", last.body())
+                .isTrue();
+        return applied;
+    }
+
+    private Response answer(Response proposal, String effect) {
+        return post(
                 stack.operators().second(),
                 "/resolutions/" + proposal.body().path("id").asLong() + "/approve",
                 "{\"effect\":\"" + effect + "\"}");
-        assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
     }
 
     /** How many outflows have a hint that is being looked up. */

@@ -129,6 +129,7 @@ class FileCheckTest {
             STRIPE | 2026-12-23 09:26:31 | 23.12.2026 09:26    | line 3: created_utc is '23.12.2026 09:26'
             STRIPE | 2026-12-23 09:26:31 | 2026-13-23 09:26:31 | line 3: created_utc
             STRIPE | re_1                | txn_2               | begins with re_
+            STRIPE | "refund_failure"    | "dispute_reversal"  | a dispute's id, not a refund's
             STRIPE | source_id           | count               | missing columns: source_id. In Stripe's dashboard
             STRIPE | "fee"               | "gross"             | repeated columns: gross
             STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: it is of the account 'acct_2'

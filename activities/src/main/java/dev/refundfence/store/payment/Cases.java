@@ -2,6 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.CASES;
 
+import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.Sha256;
 import dev.refundfence.schema.tables.records.CasesRecord;
@@ -40,6 +41,30 @@ public final class Cases {
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .execute();
+    }
+
+    /**
+     * Has all confirmed outflows of the locked payment polled, because any of them may stand in for an accepted shortfall. Its cases
+     * rest on them from now on. No money has changed, so each case keeps its id and its acceptance.
+     */
+    public static void watchOutflows(DSLContext sql, PaymentsRecord payment) {
+        PaymentBooks books = Balances.books(sql, payment);
+        books.outflows().stream().filter(Outflow::isConfirmed).forEach(confirmed -> {
+            LockedOutflow outflow = LockedOutflow.lock(sql, confirmed.id());
+            outflow.watch();
+            outflow.save();
+        });
+        List<String> before = books.cases().stream().map(Cases::digest).toList();
+        List<PaymentBooks.Case> after = Balances.books(sql, payment).cases();
+        for (CasesRecord stored : of(sql, payment)) {
+            int at = before.indexOf(stored.getDigest());
+            if (at >= 0) {
+                // The application's user may not update what a case rests on.
+                stored.delete();
+                stored.setDigest(digest(after.get(at)));
+                stored.insert();
+            }
+        }
     }
 
     /** The payment must be locked. */

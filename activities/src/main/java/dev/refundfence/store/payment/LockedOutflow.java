@@ -13,7 +13,6 @@ import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
-import dev.refundfence.store.outbox.RefundEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -273,6 +272,12 @@ public final class LockedOutflow {
         set(status);
     }
 
+    /** Has it polled from now on, because operators rely on it. */
+    void watch() {
+        row.setWatched(true);
+        hinted = true;
+    }
+
     public void set(OutflowStatus status) {
         Outflows.store(row, status);
     }
@@ -340,7 +345,7 @@ public final class LockedOutflow {
             row.setAttempt(row.getAttempt() + 1);
         }
         row.update();
-        publish(was, is, moved);
+        OutsideEvents.publish(sql, before, row, moved, now);
         return changed;
     }
 
@@ -353,25 +358,6 @@ public final class LockedOutflow {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
             row.setMadeBy(time);
         }
-    }
-
-    private void publish(Outflow was, Outflow is, boolean moved) {
-        boolean wasOutside = isPublished(before);
-        boolean isOutside = isPublished(row);
-        if (wasOutside && (!isOutside || moved)) {
-            RefundEvent.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
-        }
-        if (isOutside && (!wasOutside || moved || !Objects.equals(was.amount(), is.amount()))) {
-            RefundEvent.publish(sql, "outside.booked", row, is.state(), now);
-        }
-    }
-
-    /** Callers hear of a provider's refund that pays one of theirs by that refund's own events. */
-    private static boolean isPublished(OutflowsRecord row) {
-        Outflow outflow = Outflows.of(row);
-        return row.getScope() != null
-                && outflow.isConfirmed()
-                && (outflow.pays() == null || outflow.kind() != Outflow.Kind.REFUND);
     }
 
     /** Whether {@link #save} has stopped it from counting as confirmed. */

@@ -29,7 +29,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and converts rows of {@code outflows}, in the caller's transaction. Changes go through {@link LockedOutflow}. */
@@ -204,16 +203,6 @@ public final class Outflows {
                 .set(OUTFLOWS.NEXT_LOOK_UP_AT, DatabaseClock.NOW)
                 .where(OUTFLOWS.ID.in(awaited.stream().map(Outflow::id).toList()))
                 .and(OUTFLOWS.NEXT_LOOK_UP_AT.lt(DatabaseClock.NOW))
-                .execute();
-    }
-
-    /** Has these outflows polled from now on, because operators rely on them. */
-    public static void watch(DSLContext sql, Stream<Outflow> outflows) {
-        sql.update(OUTFLOWS)
-                .set(OUTFLOWS.WATCHED, true)
-                .set(OUTFLOWS.NEXT_LOOK_UP_AT, DSL.coalesce(OUTFLOWS.NEXT_LOOK_UP_AT, DatabaseClock.NOW))
-                .where(OUTFLOWS.ID.in(outflows.map(Outflow::id).toList()))
-                .and(OUTFLOWS.KIND.ne(Outflow.Kind.TRANSFER.word()))
                 .execute();
     }
 

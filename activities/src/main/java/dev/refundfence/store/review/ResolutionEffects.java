@@ -21,6 +21,7 @@ import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
@@ -71,7 +72,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
         if (situation.isShort(situation.storedCase(caseId))) {
-            Outflows.watch(sql(), situation.books().irregular());
+            Cases.watchOutflows(sql(), situation.payment());
         }
     }
 
