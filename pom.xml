@@ -26,9 +26,17 @@
 
   <modules>
     <module>dev/services</module>
+    <module>libs/core</module>
+    <module>libs/csv</module>
     <module>libs/signature</module>
     <module>libs/sql</module>
     <module>libs/http</module>
+    <module>providers/api</module>
+    <module>providers/testkit</module>
+    <module>providers/stripe</module>
+    <module>providers/ledger</module>
+    <module>providers/adyen</module>
+    <module>providers/paypal</module>
     <module>workflows</module>
     <module>activities</module>
     <module>ledger</module>
@@ -87,6 +95,14 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>http</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>
@@ -329,7 +345,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <outputName>bom</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>test-runner,order-service,benchmark,services,ledger-faults,demo</excludeArtifactId>
+                  <excludeArtifactId>test-runner,provider-testkit,order-service,benchmark,services,ledger-faults,demo</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

@@ -8,20 +8,16 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>activities</artifactId>
-  <description>Fenced job store, observation log, provider adapters, activity implementations.</description>
+  <description>The engine: the rules, the fenced store and the activities.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
     <!-- The vocabulary and the contract that these activities implement. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
-    <!-- Signs what is sent to the ledger. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>signature</artifactId></dependency>
     <!-- Transactions and their exceptions. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>sql</artifactId></dependency>
-    <!-- Verifies the ledger's webhooks (Standard Webhooks). -->
-    <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
-    <!-- Builds requests to Stripe and verifies its webhooks. Its version pins Stripe's API version. -->
-    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
     <!-- Statements that read as SQL and are checked by the compiler. -->
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
     <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
@@ -32,13 +28,16 @@
     <!-- Makes and checks the schema. -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>runtime</scope></dependency>
-    <!-- Reads and writes JSON: the ledger's bodies, outgoing events. -->
+    <!-- Writes outgoing events and callers' metadata. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Runs an activity as Temporal's worker does: its context, its heartbeat, its failures. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><scope>test</scope></dependency>
+    <!-- The simulator plays against the real adapters and their contracts. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
   </dependencies>

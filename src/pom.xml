@@ -12,6 +12,13 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-api</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-stripe</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-ledger</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-adyen</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>provider-paypal</artifactId></dependency>
     <!-- The workflow and its activities. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>activities</artifactId></dependency>
@@ -65,8 +72,6 @@
     <!-- The command line and its progress bars. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
-    <!-- Reads CSV input files. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-config</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-core</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-crypto</artifactId></dependency>

@@ -8,10 +8,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>workflows</artifactId>
-  <description>What an order service depends on: vocabulary, rules, contract, deterministic workflow code.</description>
+  <description>What crosses Temporal: the workflows, their activities' interface, their payloads and the client that starts them.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
     <!-- The workflow engine's client and workflow interfaces. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
     <!-- Jackson is what temporal-sdk itself writes payloads with; named here because RefundDataConverter adjusts its mapper. -->

@@ -13,6 +13,8 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>csv</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>workflows</artifactId></dependency>

@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.Cancellations;

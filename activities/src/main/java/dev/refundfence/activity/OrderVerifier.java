@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.workflow.contract.OrderSigner;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.nio.charset.StandardCharsets;

@@ -1,24 +1,23 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.refund.ProviderOutcome.Unknown.NO_WAY;
+import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.Way;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;

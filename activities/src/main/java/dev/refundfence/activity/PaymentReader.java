@@ -1,12 +1,11 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.util.List;
 import org.slf4j.Logger;

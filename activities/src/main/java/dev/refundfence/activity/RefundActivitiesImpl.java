@@ -1,15 +1,15 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.RateLimitedClaims;
@@ -107,7 +107,7 @@ public final class RefundActivitiesImpl implements RefundActivities {
             }
             // A successful send, the common case, needs no database read.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
-            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.outcome(outcome));
+            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.line(outcome.text()));
         }
     }
 

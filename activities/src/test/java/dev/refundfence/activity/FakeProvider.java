@@ -1,16 +1,15 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.Way;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.store.StoreFixture;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentHint;
-import dev.refundfence.refund.ProviderContract.Way;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -31,8 +31,7 @@ class ListedPaymentTest {
     private final DashboardProvider provider = new DashboardProvider("listed") {
         @Override
         public ProviderResult send(CallOrder order) {
-            return new ProviderResult(
-                    new Declined("refused"), new CallResult.Reply("400", null, "{}", null, null, hint));
+            return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint));
         }
 
         @Override

@@ -2,10 +2,10 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.workflow.contract.OrderSigner;
 import java.util.List;
 import java.util.Map;

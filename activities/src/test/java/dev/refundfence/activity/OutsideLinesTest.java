@@ -4,9 +4,9 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;

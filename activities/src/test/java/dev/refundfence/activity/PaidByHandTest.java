@@ -2,14 +2,14 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;

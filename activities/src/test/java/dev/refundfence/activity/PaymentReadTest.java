@@ -2,19 +2,19 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentHint;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.PaymentRead.Refunds;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.review.Proposal;
@@ -64,7 +64,7 @@ class PaymentReadTest {
         @Override
         public ProviderResult send(CallOrder order) {
             if (refusesAsRefunded) {
-                var reply = new CallResult.Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null));
+                var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null));
                 return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
             }
             return losesRequests ? silence() : super.send(order);

@@ -3,19 +3,19 @@ package dev.refundfence.activity;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentHint;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
@@ -115,9 +115,8 @@ abstract class ReadablePayment {
                 ProviderEvent told = event(made, Form.FULL);
                 return new ProviderResult(told.meaning().apply(order), told.reply());
             }
-            ProviderResult result = refusal == null
-                    ? super.send(order)
-                    : new ProviderResult(refusal, new CallResult.Reply("400", null, "{}"));
+            ProviderResult result =
+                    refusal == null ? super.send(order) : new ProviderResult(refusal, new Reply("400", null, "{}"));
             duringSend.run();
             return result;
         }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.CallReport;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.LossyDataSource;
@@ -97,7 +97,7 @@ class StepsTest {
         Fence fence = store.held();
         PROVIDER.answersNext(order -> new ProviderResult(
                 OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words", null, false),
-                new CallResult.Reply("200", null, "{}")));
+                new Reply("200", null, "{}")));
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         assertThat(steps.send(fence).verdict()).isEqualTo(verdict);
         store.takenOver(fence);

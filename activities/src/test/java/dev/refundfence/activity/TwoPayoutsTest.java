@@ -2,14 +2,14 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -254,7 +254,7 @@ class TwoPayoutsTest extends ReadablePayment {
                 other,
                 new ProviderEvent.About(null, other),
                 order -> told.outcome(),
-                new CallResult.Reply("succeeded", told.amount(), "{}"),
+                new Reply("succeeded", told.amount(), "{}"),
                 told));
 
         assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())

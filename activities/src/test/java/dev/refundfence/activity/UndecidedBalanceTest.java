@@ -3,10 +3,10 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Form;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.RefundIntake;
 import org.junit.jupiter.api.AutoClose;

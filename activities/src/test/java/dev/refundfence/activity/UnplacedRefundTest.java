@@ -3,9 +3,9 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Form;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Duration;

@@ -2,17 +2,17 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Way;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class UnreadPaymentTest {
         @Override
         public ProviderResult send(CallOrder order) {
             return refuses
-                    ? new ProviderResult(new Declined("refused"), new CallResult.Reply("400", null, "{}"))
+                    ? new ProviderResult(new Declined("refused"), new Reply("400", null, "{}"))
                     : super.send(order);
         }
 

@@ -1,14 +1,14 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.refund.NextAction.RECONCILE;
-import static dev.refundfence.refund.NextAction.SEND;
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.sql.DatabaseFailedException;

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
 
 /** Opens the activities' provider call to the tests of other packages, which have no Temporal context. */
 public final class WithoutTemporal {

@@ -1,10 +1,10 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.MetricEvent;

@@ -5,10 +5,10 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;

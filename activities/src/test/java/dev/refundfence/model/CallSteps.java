@@ -2,7 +2,7 @@ package dev.refundfence.model;
 
 import dev.refundfence.model.Provider.Refund;
 import dev.refundfence.model.Provider.Verdict;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.provider.StopReason;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of a call: begin-call, the exchange with the provider, and its result. */

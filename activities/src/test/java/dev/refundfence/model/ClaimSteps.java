@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
 
 /** Steps of a claim or takeover, including a COMMIT that is not acknowledged. */
 final class ClaimSteps {

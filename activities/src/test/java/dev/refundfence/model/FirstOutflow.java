@@ -1,6 +1,6 @@
 package dev.refundfence.model;
 
-import dev.refundfence.refund.Outflow.State;
+import dev.refundfence.rules.Outflow.State;
 
 /** The outflow of the provider's first refund. Mirrors {@code OutflowStatus}, without doubts and look-ups. */
 enum FirstOutflow {

@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
-import dev.refundfence.refund.Outflow.State;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Outflow.State;
 import java.util.ArrayList;
 import java.util.List;
 

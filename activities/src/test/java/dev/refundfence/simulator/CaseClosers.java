@@ -1,8 +1,8 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Page;
 import dev.refundfence.simulator.Desk.Verb;

@@ -3,10 +3,10 @@ package dev.refundfence.simulator;
 import static dev.refundfence.simulator.Product.PAYMENT;
 import static dev.refundfence.simulator.Product.PROVIDER;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;

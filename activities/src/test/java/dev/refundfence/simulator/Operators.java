@@ -1,7 +1,7 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Desk.Answer;
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Page;

@@ -2,8 +2,8 @@ package dev.refundfence.simulator;
 
 import static dev.refundfence.simulator.Truth.euros;
 
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;

@@ -1,6 +1,6 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.provider.Archetype;
+import dev.refundfence.contracts.Archetype;
 import dev.refundfence.simulator.Move.Kind;
 import dev.refundfence.simulator.Play.Result;
 import java.util.ArrayList;

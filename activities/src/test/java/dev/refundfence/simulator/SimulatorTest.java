@@ -2,10 +2,10 @@ package dev.refundfence.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.CallOrder;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.simulator.Play.Result;
 import dev.refundfence.store.Together;
 import java.io.IOException;

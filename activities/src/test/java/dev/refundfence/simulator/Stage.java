@@ -1,10 +1,10 @@
 package dev.refundfence.simulator;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.stripe.StripeGateway;
 import dev.refundfence.provider.stripe.StripeSettings;
-import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.StoreFixture;

@@ -1,9 +1,9 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.provider.Archetype;
+import dev.refundfence.contracts.Archetype;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Terms;
 import dev.refundfence.provider.stripe.StripeContract;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.Terms;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.util.Locale;

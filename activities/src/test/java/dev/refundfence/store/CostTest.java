@@ -3,12 +3,12 @@ package dev.refundfence.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.DatabaseChecks;
 import dev.refundfence.store.job.RateLimitedClaims;

@@ -3,11 +3,11 @@ package dev.refundfence.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.refund.BeginAnswer.Begun;
-import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer.Begun;
+import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.DatabaseChecks;
 import org.junit.jupiter.api.AutoClose;

@@ -2,18 +2,19 @@ package dev.refundfence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Mismatch;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
@@ -200,7 +201,7 @@ enum Operation {
                 "event-" + job,
                 new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
                 order -> says,
-                new CallResult.Reply("OK", null, "{}"));
+                new Reply("OK", null, "{}"));
         var source = new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
         return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));
     }

@@ -1,8 +1,8 @@
 package dev.refundfence.store;
 
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import java.util.UUID;
@@ -24,7 +24,7 @@ public final class Reports {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.About(null, told.providerRefundId()),
                 order -> told.outcome(),
-                new CallResult.Reply(told.status().word(), told.amount(), "{}"),
+                new Reply(told.status().word(), told.amount(), "{}"),
                 told);
         new EvidenceInbox(store.transactions)
                 .store(new EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);

@@ -4,12 +4,12 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderEvent;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.database.DatabaseChecks;

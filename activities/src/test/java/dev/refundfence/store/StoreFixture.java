@@ -1,36 +1,37 @@
 package dev.refundfence.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.Alphabet;
-import dev.refundfence.refund.ProviderContract.KeyPromise;
-import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Resend;
-import dev.refundfence.refund.ProviderContract.Terms;
-import dev.refundfence.refund.ProviderContract.TimeLimits;
-import dev.refundfence.refund.ProviderContract.Way;
-import dev.refundfence.refund.ProviderContract.Wire;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
@@ -331,7 +332,7 @@ public final class StoreFixture implements AutoCloseable {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.About(rows.job(jobId).getProviderKey(), null),
                 order -> outcome,
-                new CallResult.Reply(outcome.word(), null, "{}"));
+                new Reply(outcome.word(), null, "{}"));
         var answer = new EvidenceInbox(transactions)
                 .store(new EvidenceInbox.EvidenceSource(LEDGER, ACCOUNT, verified), event);
         return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
@@ -385,7 +386,7 @@ public final class StoreFixture implements AutoCloseable {
                 fence,
                 kind,
                 outcome,
-                new CallResult.Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+                new Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
     }
 
     @Override

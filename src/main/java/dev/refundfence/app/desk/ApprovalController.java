@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.review.Approvals.Waiting;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ApprovalService.LineResult;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import java.math.BigDecimal;
 import java.util.Currency;
 

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.files.CsvWriter;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.AuditLog.Entry;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Item;

@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.Money;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Standing;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.DeskSessions;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.files.CsvWriter;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.store.database.OperatorActions;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

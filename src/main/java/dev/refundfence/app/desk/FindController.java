@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.Money;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;

@@ -2,11 +2,11 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;

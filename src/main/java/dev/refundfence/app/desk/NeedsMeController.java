@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.refund.Hold;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.query.WorkList.Total;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;

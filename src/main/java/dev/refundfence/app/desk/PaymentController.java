@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.PaymentBooks.Entry;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.PaymentQueries.DisputeReport;

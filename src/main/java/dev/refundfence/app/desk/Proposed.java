@@ -1,8 +1,8 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Standing;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;

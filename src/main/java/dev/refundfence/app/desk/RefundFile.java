@@ -2,13 +2,13 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.operator.ApprovalService.MOST_LINES;
 
-import dev.refundfence.app.files.Columns;
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.app.files.TextFiles;
 import dev.refundfence.app.operator.ApprovalService.Line;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.app.settings.RefundsProperties.Operator;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.DeskSessions;

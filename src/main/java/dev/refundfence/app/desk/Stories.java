@@ -1,12 +1,12 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.query.RefundDetails;

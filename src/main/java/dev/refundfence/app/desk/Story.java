@@ -1,11 +1,11 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.desk.Timeline.Event;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks.Entry;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.store.query.RefundDetails.Resolved;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;

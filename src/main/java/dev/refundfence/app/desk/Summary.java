@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.refund.BankDetailsWait;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.NextAction;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;

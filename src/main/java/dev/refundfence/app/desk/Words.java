@@ -1,11 +1,11 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approvals.Waiting;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts;

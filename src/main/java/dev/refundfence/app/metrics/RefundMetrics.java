@@ -1,13 +1,13 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.MetricListener;
 import io.micrometer.core.instrument.Gauge;

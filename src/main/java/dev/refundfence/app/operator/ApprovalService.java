@@ -1,11 +1,11 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.app.temporal.WorkflowWaker;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.review.Approvals;

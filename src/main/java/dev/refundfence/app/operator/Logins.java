@@ -3,7 +3,7 @@ package dev.refundfence.app.operator;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.operations.ServerIdentity;

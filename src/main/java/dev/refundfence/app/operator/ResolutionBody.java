@@ -1,8 +1,8 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.Money;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Subject;

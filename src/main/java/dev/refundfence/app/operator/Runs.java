@@ -1,6 +1,6 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;

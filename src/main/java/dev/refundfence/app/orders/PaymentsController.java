@@ -1,16 +1,16 @@
 package dev.refundfence.app.orders;
 
 import dev.refundfence.app.temporal.WorkflowWaker;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.PaymentBooks;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.RegisterAnswer;

@@ -1,11 +1,11 @@
 package dev.refundfence.app.orders;
 
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;

@@ -1,11 +1,13 @@
 package dev.refundfence.app.reports;
 
-import dev.refundfence.app.files.Columns;
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.Report;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ final class PlainReport extends Report {
     }
 
     @Override
-    SettlementLine read(CsvRow row) {
+    protected SettlementLine read(CsvRow row) {
         return new SettlementLine(
                 row.number(),
                 row.optional("provider_key"),

@@ -1,6 +1,10 @@
 package dev.refundfence.app.reports;
 
-import dev.refundfence.app.files.CsvFile;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.provider.adyen.AdyenReport;
+import dev.refundfence.provider.paypal.PayPalReport;
+import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.stripe.StripeReport;
 import java.util.List;
 import java.util.Locale;
 

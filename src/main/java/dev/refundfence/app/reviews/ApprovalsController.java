@@ -1,10 +1,10 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ApprovalService;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.store.review.Approvals.Waiting;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.Logins;
@@ -12,7 +13,6 @@ import dev.refundfence.app.temporal.WorkflowWaker;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;
 import dev.refundfence.store.review.Resolutions;

@@ -2,11 +2,11 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;

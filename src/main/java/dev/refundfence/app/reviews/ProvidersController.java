@@ -1,5 +1,6 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.operator.ControlsBody;
 import dev.refundfence.app.operator.OperatorProblem;
@@ -7,7 +8,6 @@ import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;

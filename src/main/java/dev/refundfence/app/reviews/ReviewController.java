@@ -2,13 +2,13 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.Problem;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Standing;
 import java.time.Instant;

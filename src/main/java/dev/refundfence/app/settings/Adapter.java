@@ -2,6 +2,8 @@ package dev.refundfence.app.settings;
 
 import static dev.refundfence.app.settings.SettingsRules.require;
 
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.WebhookReader;
 import dev.refundfence.provider.ledger.LedgerGateway;
@@ -11,8 +13,6 @@ import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.provider.stripe.StripeGateway;
 import dev.refundfence.provider.stripe.StripeSettings;
 import dev.refundfence.provider.stripe.StripeWebhooks;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.settings;
 
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderContract.KeyPromise;
-import dev.refundfence.refund.ProviderContract.LookupPromise;
-import dev.refundfence.refund.ProviderContract.Terms;
-import dev.refundfence.refund.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

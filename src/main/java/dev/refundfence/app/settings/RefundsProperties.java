@@ -2,7 +2,7 @@ package dev.refundfence.app.settings;
 
 import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.signature.WebhookSecret;
 import java.net.URI;
 import java.time.Duration;

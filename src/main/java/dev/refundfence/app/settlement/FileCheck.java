@@ -1,12 +1,12 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.LineFaults;
-import dev.refundfence.app.reports.Report;
 import dev.refundfence.app.reports.SettlementFormat;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.LineFaults;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.report.Report;
 import dev.refundfence.store.settlement.SettlementFile.Content;
 import dev.refundfence.store.settlement.SettlementFiles;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.files.CsvFile;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.csv.CsvFile;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.Bounded;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.SettlementFiles;
 import dev.refundfence.store.settlement.Statement;

@@ -2,7 +2,7 @@ package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.text.Cells;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.store.settlement.Statement;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import java.io.Closeable;

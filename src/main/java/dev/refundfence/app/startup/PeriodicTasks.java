@@ -1,7 +1,7 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.ServerIdentity;

@@ -1,11 +1,11 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.settings.Adapter;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.webhook.WebhookEndpoints;
 import dev.refundfence.app.webhook.WebhookEndpoints.Endpoint;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.inbox.EvidenceInbox.EvidenceSource;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.refundfence.app.startup;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.PaymentReader;
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.MetricListener;
 import dev.refundfence.store.database.OperatorActions;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.sweep;
 
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.operations.OverdueRefunds;

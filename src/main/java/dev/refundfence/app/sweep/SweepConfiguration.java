@@ -1,9 +1,9 @@
 package dev.refundfence.app.sweep;
 
 import dev.refundfence.activity.OutflowCalls;
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.temporal.WorkflowWaker;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;

@@ -1,12 +1,12 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.activity.ProviderCall;
+import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.app.limits.RateLimits;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
-import dev.refundfence.provider.Providers;
-import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.RateLimitedClaims;
 import dev.refundfence.store.operations.ProviderControls;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.temporal;
 
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.query.RefundQueries;
 import java.time.Duration;

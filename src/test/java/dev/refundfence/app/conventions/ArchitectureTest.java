@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,10 +72,19 @@ class ArchitectureTest {
     void domain_types_use_only_the_jdk_and_no_clock_or_io() {
         noClasses()
                 .that()
-                .resideInAPackage(BASE + ".refund")
+                .resideInAnyPackage(BASE + ".core", BASE + ".refund", BASE + ".rules")
                 .should()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages(BASE + ".refund", "java..", "org.jspecify..")
+                .resideOutsideOfPackages(
+                        BASE + ".core",
+                        BASE + ".refund",
+                        BASE + ".rules",
+                        BASE + ".provider",
+                        "java..",
+                        "org.jspecify..")
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(ProviderGateway.class, SingleAttemptHttpClient.class)
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.io..", "java.nio.file..", "java.net..", "java.sql..")
@@ -127,18 +138,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void store_does_not_depend_on_providers_temporal_or_the_application() {
+    void store_calls_no_provider_and_does_not_depend_on_temporal_or_the_application() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".store..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(
-                        BASE + ".provider..",
-                        BASE + ".workflow..",
-                        BASE + ".activity..",
-                        BASE + ".app..",
-                        "io.temporal..")
+                .resideInAnyPackage(BASE + ".workflow..", BASE + ".activity..", BASE + ".app..", "io.temporal..")
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(ProviderGateway.class, SingleAttemptHttpClient.class)
                 .check(CODE);
     }
 
@@ -203,23 +212,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void providers_do_not_depend_on_the_store_temporal_or_the_application() {
-        noClasses()
-                .that()
-                .resideInAPackage(BASE + ".provider..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        BASE + ".store..",
-                        BASE + ".workflow..",
-                        BASE + ".activity..",
-                        BASE + ".app..",
-                        "io.temporal..",
-                        "org.jooq..")
-                .check(CODE);
-    }
-
-    @Test
     void spring_is_used_in_the_application_and_for_http_only() {
         noClasses()
                 .that()
@@ -257,7 +249,7 @@ class ArchitectureTest {
     void csv_is_parsed_in_one_package() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(BASE + ".app.files")
+                .resideOutsideOfPackage(BASE + ".csv")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.commons.csv..")

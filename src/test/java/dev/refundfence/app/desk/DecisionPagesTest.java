@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.PaymentHint;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.util.List;

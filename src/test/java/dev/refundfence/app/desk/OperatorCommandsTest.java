@@ -3,9 +3,9 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.review.Approvals;

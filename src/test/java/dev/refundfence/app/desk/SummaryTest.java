@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BankDetailsWait;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks.Entry;
+import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks.Entry;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundQueries.Background;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.review.Resolution;
 import java.time.Instant;
 import java.time.ZoneOffset;

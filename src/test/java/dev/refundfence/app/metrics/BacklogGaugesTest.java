@@ -2,13 +2,13 @@ package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.review.Reviews;
 import io.micrometer.core.instrument.Gauge;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class BacklogGaugesTest {
 
-    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
+    private static final Reply HEARD = new Reply("ok", null, "{}");
     private static final EvidenceInbox.EvidenceSource LEDGER =
             new EvidenceInbox.EvidenceSource("ledger", "default", false);
 

@@ -2,14 +2,14 @@ package dev.refundfence.app.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.StopReason;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import io.micrometer.core.instrument.Meter;

@@ -3,18 +3,18 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.OverdueRefunds;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class RefundMetricsTest {
 
-    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
+    private static final Reply HEARD = new Reply("ok", null, "{}");
 
     private final RefundScene scene = new RefundScene();
 

@@ -2,20 +2,21 @@ package dev.refundfence.app.metrics;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -49,7 +50,7 @@ public final class RefundScene {
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
-    private static final CallResult.Reply HEARD = new CallResult.Reply("ok", null, "{}");
+    private static final Reply HEARD = new Reply("ok", null, "{}");
 
     private final DelegatingDataSource database = new DelegatingDataSource(POOL);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();

@@ -3,9 +3,9 @@ package dev.refundfence.app.metrics;
 import static dev.refundfence.app.metrics.MetricNamesTest.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CaseReason;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.services.TemporalServer;
 import java.util.Arrays;
 import java.util.List;

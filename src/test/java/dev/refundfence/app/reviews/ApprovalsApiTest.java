@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.operator.ApprovalService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.reviews.Caller.Response;
-import dev.refundfence.refund.PaymentRead;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;

@@ -3,8 +3,8 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.settlement.SeededBooks;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import java.sql.SQLException;

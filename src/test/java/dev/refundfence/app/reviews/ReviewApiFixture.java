@@ -1,6 +1,7 @@
 package dev.refundfence.app.reviews;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
@@ -10,24 +11,23 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.SettlementConfiguration;
 import dev.refundfence.app.startup.Problems;
 import dev.refundfence.app.temporal.WorkflowWaker;
-import dev.refundfence.provider.Providers;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ledger.LedgerGateway;
 import dev.refundfence.provider.ledger.LedgerSettings;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.StackOperators;
@@ -294,7 +294,7 @@ final class ReviewApiFixture implements AutoCloseable {
                                 providerRefundId,
                                 new ProviderEvent.About(withOurKey ? providerKey(key) : null, providerRefundId),
                                 order -> new ProviderOutcome.Succeeded(providerRefundId),
-                                new CallResult.Reply("ok", amount, "{}"),
+                                new Reply("ok", amount, "{}"),
                                 new ReportedRefund(
                                         providerRefundId,
                                         List.of("w/" + key),

@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
-import dev.refundfence.refund.NextAction;
+import dev.refundfence.core.NextAction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;

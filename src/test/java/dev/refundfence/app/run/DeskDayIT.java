@@ -8,7 +8,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SelectOption;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.StackOperators.Operator;
 import java.time.Duration;

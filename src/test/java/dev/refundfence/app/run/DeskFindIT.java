@@ -3,11 +3,11 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.DatabaseLogin;
@@ -176,7 +176,7 @@ class DeskFindIT {
                                 "evt-7735",
                                 new ProviderEvent.About(null, SCRIPT),
                                 order -> elsewhere.outcome(),
-                                new CallResult.Reply("succeeded", elsewhere.amount(), "{}"),
+                                new Reply("succeeded", elsewhere.amount(), "{}"),
                                 elsewhere));
         dispute("dp_1", Dispute.Status.LOST, 300);
         dispute(SCRIPT, Dispute.Status.OPEN, 1_000);

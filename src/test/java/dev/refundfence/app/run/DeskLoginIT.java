@@ -7,7 +7,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.refund.Cause;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundTransitions;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.Transactions;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;

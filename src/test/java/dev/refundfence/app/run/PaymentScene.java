@@ -7,7 +7,7 @@ import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
 import java.nio.file.Files;

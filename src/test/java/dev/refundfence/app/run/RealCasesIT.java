@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.store.payment.Payment;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.call.SignedRequests;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.signature.Signer;

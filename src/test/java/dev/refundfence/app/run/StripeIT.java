@@ -6,7 +6,7 @@ import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.stripe.StandInStripe;
 import dev.refundfence.app.stripe.StandInStripe.Fault;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.Acceptance;

@@ -3,9 +3,9 @@ package dev.refundfence.app.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.TextFiles;
 import dev.refundfence.app.reports.SettlementFormat;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

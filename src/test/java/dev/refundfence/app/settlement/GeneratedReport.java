@@ -1,7 +1,7 @@
 package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.reports.SettlementFormat;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package dev.refundfence.app.settlement;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reports.SettlementFormat;
 import dev.refundfence.app.settlement.GeneratedReport.Movement;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
 import java.io.Writer;

@@ -2,8 +2,8 @@ package dev.refundfence.app.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.RateLimits;
-import dev.refundfence.provider.Providers;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ServerIdentity;

@@ -2,11 +2,11 @@ package dev.refundfence.app.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.operations.OverdueRefunds.Overdue;
 import io.grpc.Status;
 import io.temporal.api.common.v1.WorkflowExecution;

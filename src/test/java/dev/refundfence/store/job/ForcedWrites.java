@@ -1,8 +1,8 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.refund.Decision;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.Decision;
 
 /** The holder's write with a decision that the test chooses. In this package, because only the store may replace its policy. */
 public record ForcedWrites(FencedWrites writes) {

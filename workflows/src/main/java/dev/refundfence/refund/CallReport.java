@@ -18,16 +18,6 @@ public record CallReport(Verdict verdict, String heard) {
         /** Open a review. */
         MANUAL_REVIEW,
         /** Nothing: the claim has ended. */
-        SUPERSEDED;
-
-        /** For a decision about an open refund. */
-        public static Verdict of(Decision decision) {
-            return switch (decision) {
-                case Decision.Complete c -> COMPLETE;
-                case Decision.Reschedule r -> RESCHEDULE;
-                case Decision.Fail f -> FAIL;
-                case Decision.Review r -> MANUAL_REVIEW;
-            };
-        }
+        SUPERSEDED
     }
 }

@@ -28,7 +28,7 @@ public record ClaimAnswer(
         PAUSED,
         /** A call is due, but the provider's rate limit is reached: wait at its gate. */
         NEEDS_GATE,
-        /** The refund may not be sent yet: see {@link Hold}. */
+        /** The refund may not be sent yet: see {@code Hold}. */
         HELD,
         /** An operator must decide. */
         IN_REVIEW,

@@ -29,34 +29,4 @@ public final class OperatorText {
         String minutes = time.toMinutesPart() + " min";
         return time.toHours() == 0 ? minutes : time.toHours() + " h " + minutes;
     }
-
-    /** Describes a call's outcome. */
-    public static String outcome(ProviderOutcome outcome) {
-        return line(
-                switch (outcome) {
-                    case ProviderOutcome.Succeeded s -> "succeeded as " + s.providerRefundId();
-                    case ProviderOutcome.Pending p -> "pending: " + p.reason();
-                    case ProviderOutcome.Failed f -> "failed: " + f.code();
-                    case ProviderOutcome.Declined d -> "declined: " + d.code();
-                    case ProviderOutcome.NotSent n -> "not sent: " + n.why();
-                    case ProviderOutcome.NotFound n -> "nothing found by " + n.how();
-                    case ProviderOutcome.Ambiguous a -> "ambiguous: " + String.join(", ", a.candidates());
-                    case ProviderOutcome.Mismatch m -> "not our refund: " + m.what();
-                    case ProviderOutcome.Unknown u -> "unknown: " + u.why();
-                });
-    }
-
-    /** Describes a decision about an open refund. */
-    public static String decision(Decision decision) {
-        return line(
-                switch (decision) {
-                    case Decision.Complete c -> "complete: book refund " + c.providerRefundId();
-                    case Decision.Reschedule r ->
-                        "reschedule: " + r.next().word() + " in " + time(r.after()) + ", because "
-                                + r.why().text();
-                    case Decision.Fail f -> "fail: " + f.code();
-                    case Decision.Review r ->
-                        "review: " + r.reason().word() + ", because " + r.why().text();
-                });
-    }
 }

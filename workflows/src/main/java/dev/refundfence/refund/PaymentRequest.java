@@ -1,5 +1,7 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**

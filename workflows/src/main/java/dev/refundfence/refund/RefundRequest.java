@@ -1,5 +1,8 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.refundfence.refund;
 
 import java.util.Locale;
 
-/** The state of a refund, with what enters and leaves it. {@link RefundTransitions} is the full table. */
+/** The state of a refund, with what enters and leaves it. {@code RefundTransitions} is the full table. */
 public enum RefundState {
     /** In: acceptance, a reschedule, a resolution, new evidence in review. Out: a claim, a cancel. */
     READY,

@@ -1,4 +1,4 @@
-/** The value types of a refund and its pure rules, which use only the JDK and no clock or I/O. */
+/** The values that a workflow exchanges with its activities, which use no clock or I/O. */
 @NullMarked
 package dev.refundfence.refund;
 

@@ -1,8 +1,8 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;

@@ -1,10 +1,10 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import dev.refundfence.workflow.contract.RefundActivities.GateActivity;

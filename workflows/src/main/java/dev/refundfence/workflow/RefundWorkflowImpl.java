@@ -5,12 +5,12 @@ import static dev.refundfence.workflow.RefundSteps.gate;
 import static dev.refundfence.workflow.RefundSteps.ordinary;
 import static dev.refundfence.workflow.RefundSteps.step;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Processes one refund: claim, send or look up, then complete, reschedule, fail or open a review. {@link #processUntilClosed} is
- * the main loop; {@link dev.refundfence.refund.RefundPolicy} makes the decisions and applies the time limits.
+ * the main loop; {@link dev.refundfence.rules.RefundPolicy} makes the decisions and applies the time limits.
  *
  * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, and the fence
  * prevents a second send. The database row is the source of truth, so terminating, resetting, duplicating or losing a run causes

@@ -3,6 +3,10 @@ package dev.refundfence.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,11 +118,5 @@ class VocabularyTest {
     @EnumSource(RefundState.class)
     void a_stored_state_is_read_back(RefundState state) {
         assertThat(RefundState.of(state.word())).isEqualTo(state);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Cause.class)
-    void a_stored_cause_is_read_back(Cause cause) {
-        assertThat(Cause.of(cause.word())).isEqualTo(cause);
     }
 }

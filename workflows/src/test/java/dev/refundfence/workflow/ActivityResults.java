@@ -1,5 +1,7 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport;
@@ -7,8 +9,6 @@ import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;

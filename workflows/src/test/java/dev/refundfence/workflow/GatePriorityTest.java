@@ -2,9 +2,9 @@ package dev.refundfence.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.workflow.RefundSteps.GatePriority;

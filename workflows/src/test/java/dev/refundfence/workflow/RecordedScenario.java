@@ -12,10 +12,10 @@ import static dev.refundfence.workflow.ActivityResults.running;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import java.time.Duration;

@@ -16,12 +16,11 @@ import static dev.refundfence.workflow.ActivityResults.waiting;
 import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -176,7 +175,7 @@ class RefundWorkflowTest {
     @ParameterizedTest
     @EnumSource(names = {"IN_REVIEW", "HELD"})
     void a_refund_that_operators_close_without_a_wake_up_ends_its_run_after_an_hour(Result why) {
-        RefundStatus row = why == Result.HELD ? due().delayed(null, Hold.APPROVAL.text()) : inReview();
+        RefundStatus row = why == Result.HELD ? due().delayed(null, "it waits for an approval") : inReview();
         script.on("claim", unclaimed(why, row), unclaimed(why, row), unclaimed(Result.CLOSED, cancelled()));
         fixture.start(fixture.order);
         fixture.awaitIdle();

@@ -15,12 +15,12 @@ import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 import static dev.refundfence.workflow.WorkflowFixture.until;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;

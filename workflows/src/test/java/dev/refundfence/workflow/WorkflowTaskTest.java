@@ -11,9 +11,9 @@ import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.workflow.contract.Acceptance;
 import dev.refundfence.workflow.contract.Cancellation;
 import io.temporal.api.history.v1.HistoryEvent;

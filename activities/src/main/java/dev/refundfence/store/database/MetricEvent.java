@@ -1,12 +1,12 @@
 package dev.refundfence.store.database;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.BeginAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
-import dev.refundfence.refund.Bounded;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.util.Locale;
 import org.jooq.DSLContext;

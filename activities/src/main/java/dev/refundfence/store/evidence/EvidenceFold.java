@@ -1,13 +1,13 @@
 package dev.refundfence.store.evidence;
 
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Ambiguous;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.Mismatch;
-import dev.refundfence.refund.ProviderOutcome.Pending;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

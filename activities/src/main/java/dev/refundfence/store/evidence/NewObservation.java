@@ -1,7 +1,7 @@
 package dev.refundfence.store.evidence;
 
-import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** An observation that is about to be stored. */

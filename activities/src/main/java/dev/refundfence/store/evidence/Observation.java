@@ -1,6 +1,6 @@
 package dev.refundfence.store.evidence;
 
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -3,11 +3,11 @@ package dev.refundfence.store.evidence;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import dev.refundfence.refund.Bounded;
-import dev.refundfence.refund.CallResult.Reply;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.store.database.PlainSql;
 import org.jooq.Condition;
 import org.jooq.DSLContext;

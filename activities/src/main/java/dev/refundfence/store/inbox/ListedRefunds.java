@@ -3,10 +3,10 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ProviderEvent;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.payment.Origin;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;

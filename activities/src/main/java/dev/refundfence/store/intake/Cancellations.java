@@ -1,16 +1,16 @@
 package dev.refundfence.store.intake;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
 import dev.refundfence.refund.CancelAnswer.Cancelled;
 import dev.refundfence.refund.CancelAnswer.Closed;
 import dev.refundfence.refund.CancelAnswer.InProgress;
 import dev.refundfence.refund.CancelAnswer.NotFound;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;

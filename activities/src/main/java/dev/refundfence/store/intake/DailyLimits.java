@@ -2,8 +2,8 @@ package dev.refundfence.store.intake;
 
 import static dev.refundfence.schema.Tables.DAILY_TOTALS;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.DailyTotalsRecord;

@@ -3,9 +3,9 @@ package dev.refundfence.store.intake;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;

@@ -1,8 +1,8 @@
 package dev.refundfence.store.intake;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderContract;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;

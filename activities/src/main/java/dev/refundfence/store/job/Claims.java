@@ -2,14 +2,14 @@ package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
-import dev.refundfence.refund.Cause;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;

@@ -3,21 +3,21 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -100,7 +100,7 @@ public final class EvidenceRule {
     }
 
     /** Counts what a reply or an event says about this refund, where no adapter has described the provider's refund. */
-    public static void count(LockedRefund refund, ProviderOutcome outcome, CallResult.Reply reply, Origin origin) {
+    public static void count(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
         Money ordered = Jobs.amount(refund.row);
         ReportedRefund told = ReportedRefund.of(outcome, ordered);
         String id = reply.providerRefundId();

@@ -1,24 +1,25 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.refund.Backoff;
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.BeginAnswer.Begun;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.BeginAnswer.Refused;
-import dev.refundfence.refund.Bounded;
-import dev.refundfence.refund.CallResult;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundFacts;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.SendRules;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.Backoff;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.BeginAnswer.Begun;
+import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -277,7 +278,7 @@ public final class FencedCalls {
      * Stores the reply for a lost refund as an orphan, which is matched if the caller repeats its request. Idempotent.
      */
     public void storeOrphan(CallOrder order, CallResult result) {
-        CallResult.Reply reply = result.reply();
+        Reply reply = result.reply();
         if (reply == null) {
             return;
         }
@@ -310,7 +311,7 @@ public final class FencedCalls {
                 provider, account, kind, kind + "/" + result.fence().claimId(), proof);
     }
 
-    private void observe(LockedRefund refund, CallResult result, CallResult.Reply reply, boolean late) {
+    private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = result.fence().attempt().number();
         // The reply to our own call is a proof.

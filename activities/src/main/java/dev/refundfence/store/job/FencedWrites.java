@@ -4,20 +4,19 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Bounded;
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundPolicy;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.RefundPolicy;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -111,7 +110,7 @@ public final class FencedWrites {
             if (refund == null) {
                 return Verdict.RESCHEDULE;
             }
-            return Verdict.of(decide(refund, contract(refund)));
+            return decide(refund, contract(refund)).verdict();
         });
     }
 
@@ -203,7 +202,7 @@ public final class FencedWrites {
                 Transitions.apply(refund, Cause.REVIEW, worker, reason.word() + ": " + why.text());
             }
         }
-        return OperatorText.decision(decision);
+        return decision.text();
     }
 
     private void complete(LockedRefund refund, String providerRefundId, ProviderContract contract) {

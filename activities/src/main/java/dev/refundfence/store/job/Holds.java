@@ -4,12 +4,12 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.NextAction;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Scope;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.SendRules;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;

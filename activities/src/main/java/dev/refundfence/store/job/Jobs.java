@@ -2,17 +2,17 @@ package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.ProviderKey;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import java.time.Instant;

@@ -3,10 +3,10 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.CallOrder;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.BeginAnswer.CallOrder;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.PaymentsRecord;

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.database.DatabaseClock;
 import java.time.Duration;

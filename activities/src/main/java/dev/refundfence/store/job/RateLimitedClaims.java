@@ -5,8 +5,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.MetricEvent;

@@ -1,10 +1,10 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundFacts;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.evidence.Observation;

@@ -1,9 +1,9 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.refund.Bounded;
-import dev.refundfence.refund.Cause;
+import dev.refundfence.core.Bounded;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundTransitions;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.MetricEvent;

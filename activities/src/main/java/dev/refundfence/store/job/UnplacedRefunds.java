@@ -2,8 +2,8 @@ package dev.refundfence.store.job;
 
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;

@@ -6,9 +6,9 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Hold;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;

@@ -3,8 +3,8 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;

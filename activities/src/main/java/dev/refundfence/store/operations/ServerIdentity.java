@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseChecks;

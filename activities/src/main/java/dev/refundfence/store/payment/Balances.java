@@ -6,12 +6,12 @@ import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;

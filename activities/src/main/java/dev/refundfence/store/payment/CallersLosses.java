@@ -2,12 +2,12 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Dispute.Status;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.OutflowStatus;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Dispute.Status;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.Transactions;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.CASES;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;

@@ -4,12 +4,12 @@ import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Dispute.Status;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.OutflowStatus;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Dispute.Status;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;

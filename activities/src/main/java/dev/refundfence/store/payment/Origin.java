@@ -1,7 +1,7 @@
 package dev.refundfence.store.payment;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.Outflow;
 
 /**
  * Where a report about an outflow comes from, and how much it proves.

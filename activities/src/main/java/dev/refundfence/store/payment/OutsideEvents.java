@@ -1,6 +1,6 @@
 package dev.refundfence.store.payment;
 
-import dev.refundfence.refund.Outflow;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.outbox.RefundEvent;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.refundfence.store.payment;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Scope;
 
 /**
  * A caller's captured payment. It never changes once registered.

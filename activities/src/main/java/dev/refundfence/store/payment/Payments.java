@@ -2,11 +2,11 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRefusal;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.DatabaseClock;

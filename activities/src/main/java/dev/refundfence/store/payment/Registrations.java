@@ -1,6 +1,6 @@
 package dev.refundfence.store.payment;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;

@@ -2,7 +2,7 @@ package dev.refundfence.store.query;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.OperatorActionsRecord;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PageCursor;

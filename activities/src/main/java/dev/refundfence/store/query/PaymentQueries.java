@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Balances;

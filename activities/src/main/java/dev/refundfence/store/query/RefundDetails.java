@@ -1,6 +1,6 @@
 package dev.refundfence.store.query;
 
-import dev.refundfence.refund.Hold;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.store.review.Approvals;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;

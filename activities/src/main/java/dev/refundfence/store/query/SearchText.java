@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.query.Candidates.Range;
 import java.math.BigDecimal;

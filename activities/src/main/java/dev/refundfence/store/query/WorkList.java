@@ -5,9 +5,9 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;

@@ -4,10 +4,10 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_APPROVALS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;

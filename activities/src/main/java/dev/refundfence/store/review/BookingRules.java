@@ -1,10 +1,10 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.Outflow.Kind;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.Outflows;

@@ -1,9 +1,9 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.RefundFacts;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.RefundHistory;

@@ -3,8 +3,8 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Outflow;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Outflow;
 import java.util.Collection;
 import java.util.Map;
 import org.jooq.Condition;

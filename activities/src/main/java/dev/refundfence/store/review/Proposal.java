@@ -1,6 +1,6 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;

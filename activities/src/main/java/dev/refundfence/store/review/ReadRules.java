@@ -1,12 +1,12 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow.Kind;
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.rules.Outflow.Kind;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.job.UnplacedRefunds;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;

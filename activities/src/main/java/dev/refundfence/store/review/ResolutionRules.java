@@ -1,14 +1,14 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.Outflow.Kind;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.Outflow.Kind;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.review.Proposal.Details;

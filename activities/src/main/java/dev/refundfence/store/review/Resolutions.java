@@ -3,11 +3,11 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.PaymentQuery;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
-import dev.refundfence.refund.Scope;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Scope;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;

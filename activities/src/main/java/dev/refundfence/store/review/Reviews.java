@@ -5,12 +5,12 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ReviewReason;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.rules.CaseReason;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;

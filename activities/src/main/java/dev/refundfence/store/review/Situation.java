@@ -3,12 +3,12 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.Sha256;
-import dev.refundfence.refund.Suspects;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.Suspects;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;

@@ -1,7 +1,7 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.CaseReason;
-import dev.refundfence.refund.PaymentBooks;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.PaymentBooks;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 
 /** What a decision is about. */
 public sealed interface Subject {

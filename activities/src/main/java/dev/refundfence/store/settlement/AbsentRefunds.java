@@ -5,10 +5,10 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.settlement.SettlementFile.Content;

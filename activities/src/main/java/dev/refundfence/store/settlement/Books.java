@@ -4,9 +4,9 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.payment.Outflows;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.settlement.Statement.InBooks;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.rules.Outflow;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package dev.refundfence.store.settlement;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;

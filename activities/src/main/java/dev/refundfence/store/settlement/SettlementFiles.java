@@ -2,8 +2,8 @@ package dev.refundfence.store.settlement;
 
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.SettlementLine;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.schema.tables.records.SettlementFilesRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;

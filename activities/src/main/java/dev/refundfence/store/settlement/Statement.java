@@ -1,6 +1,6 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

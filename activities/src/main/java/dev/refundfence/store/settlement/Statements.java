@@ -5,8 +5,8 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.Sha256;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;

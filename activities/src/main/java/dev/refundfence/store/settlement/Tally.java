@@ -1,8 +1,8 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.SettlementLine;
-import dev.refundfence.refund.SettlementLine.Status;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.store.settlement.Statement.Count;
 import dev.refundfence.store.settlement.Statement.Difference;
 import dev.refundfence.store.settlement.Statement.Sum;

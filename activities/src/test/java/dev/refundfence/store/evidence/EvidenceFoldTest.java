@@ -2,17 +2,17 @@ package dev.refundfence.store.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.Ambiguous;
-import dev.refundfence.refund.ProviderOutcome.Declined;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.Mismatch;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.ProviderOutcome.Pending;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.ProviderOutcome.Unknown;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.refundfence.store.inbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.store.operations.BacklogCounts;
@@ -98,7 +98,7 @@ class DisputesAndOrphansTest {
                 refund + status,
                 new ProviderEvent.About(null, refund),
                 order -> new ProviderOutcome.Unknown(status),
-                new CallResult.Reply(status, null, "{}"));
+                new Reply(status, null, "{}"));
         return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
     }
 }

@@ -2,8 +2,8 @@ package dev.refundfence.store.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;

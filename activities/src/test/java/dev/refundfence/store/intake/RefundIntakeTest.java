@@ -4,14 +4,14 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderContract.Terms;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
 import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderContract.Terms;
-import dev.refundfence.refund.ProviderKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundRequest.Extras;
 import dev.refundfence.refund.RefundState;

@@ -1,19 +1,20 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.refund.NextAction.RECONCILE;
-import static dev.refundfence.refund.NextAction.SEND;
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
-import dev.refundfence.refund.ProviderOutcome.Pending;
-import dev.refundfence.refund.RefundFacts;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
@@ -118,6 +119,6 @@ class CallResultTest {
     }
 
     private static CallResult success(RefundKey key, Fence fence) {
-        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new CallResult.Reply("200", null, "{}"));
+        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new Reply("200", null, "{}"));
     }
 }

@@ -12,13 +12,13 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;

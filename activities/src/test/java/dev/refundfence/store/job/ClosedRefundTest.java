@@ -2,10 +2,10 @@ package dev.refundfence.store.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;

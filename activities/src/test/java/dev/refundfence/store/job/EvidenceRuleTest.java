@@ -1,20 +1,20 @@
 package dev.refundfence.store.job;
 
+import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.refund.NextAction.RECONCILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.NotSent;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer.Refused;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.OutcomeColumns;

@@ -6,11 +6,11 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.Decision;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Decision;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.MysqlLine;
 import dev.refundfence.store.MysqlLine.Cut;

@@ -1,23 +1,23 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.refund.Dispute.Status.LOST;
-import static dev.refundfence.refund.Dispute.Status.OPEN;
-import static dev.refundfence.refund.Dispute.Status.WON;
+import static dev.refundfence.provider.Dispute.Status.LOST;
+import static dev.refundfence.provider.Dispute.Status.OPEN;
+import static dev.refundfence.provider.Dispute.Status.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Dispute;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Hold;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Hold;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BacklogCounts;

@@ -6,9 +6,9 @@ import static dev.refundfence.refund.ClaimAnswer.Result.NEEDS_GATE;
 import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.DatabaseClock;

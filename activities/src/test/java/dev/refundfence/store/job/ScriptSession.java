@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderContract;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;

@@ -1,22 +1,23 @@
 package dev.refundfence.store.job;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.model.CallOutcome;
 import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Event;
 import dev.refundfence.model.Operation;
 import dev.refundfence.model.WriteDecision;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.BeginAnswer;
-import dev.refundfence.refund.CallResult;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ReviewReason;
 import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -35,7 +36,7 @@ import java.util.UUID;
 /** Runs the model's operations on the real store, and converts the results to the model's terms. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
-    private static final CallResult.Reply WORDS = new CallResult.Reply("200", null, "{}");
+    private static final Reply WORDS = new Reply("200", null, "{}");
 
     String carryOut(Operation operation) {
         return switch (operation) {

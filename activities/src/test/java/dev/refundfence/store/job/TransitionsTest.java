@@ -2,17 +2,17 @@ package dev.refundfence.store.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundTransitions;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;

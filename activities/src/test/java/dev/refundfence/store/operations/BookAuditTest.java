@@ -3,14 +3,14 @@ package dev.refundfence.store.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Decision;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.rules.Decision;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit.BookDifference;
 import dev.refundfence.store.payment.Payment;

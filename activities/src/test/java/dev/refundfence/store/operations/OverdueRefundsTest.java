@@ -3,9 +3,9 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.job.LockedRefund;

@@ -5,12 +5,12 @@ import static dev.refundfence.store.operations.ProviderControls.ProviderControl.
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.refund.BeginAnswer.Refused;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.StopReason;
+import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;

@@ -3,8 +3,8 @@ package dev.refundfence.store.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;

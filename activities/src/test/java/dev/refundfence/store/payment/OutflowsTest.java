@@ -3,10 +3,10 @@ package dev.refundfence.store.payment;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.outbox.UndeliveredEvents;

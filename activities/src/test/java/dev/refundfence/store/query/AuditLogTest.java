@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;

@@ -2,8 +2,8 @@ package dev.refundfence.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
 import java.math.BigInteger;

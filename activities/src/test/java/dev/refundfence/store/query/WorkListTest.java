@@ -5,7 +5,7 @@ import static dev.refundfence.store.review.Resolution.PAID_ANOTHER_WAY;
 import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BacklogCounts;

@@ -6,17 +6,17 @@ import static dev.refundfence.store.StoreFixture.CONTRACT;
 import static dev.refundfence.store.StoreFixture.LEDGER;
 import static dev.refundfence.store.StoreFixture.SHOP;
 
-import dev.refundfence.refund.CallResult;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ReportedRefund;
-import dev.refundfence.refund.ReportedRefund.Status;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.StoreFixture;
@@ -171,7 +171,7 @@ final class OutflowScene {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.About(own ? providerKey : null, refund.providerRefundId()),
                 order -> refund.outcome(),
-                new CallResult.Reply(status.word(), AMOUNT, "{}"),
+                new Reply(status.word(), AMOUNT, "{}"),
                 refund);
     }
 

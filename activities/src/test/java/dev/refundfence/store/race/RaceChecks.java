@@ -2,9 +2,9 @@ package dev.refundfence.store.race;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Cause;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Cause;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;

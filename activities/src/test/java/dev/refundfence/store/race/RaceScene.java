@@ -2,10 +2,10 @@ package dev.refundfence.store.race;
 
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;

@@ -1,10 +1,10 @@
 package dev.refundfence.store.race;
 
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;

@@ -1,12 +1,12 @@
 package dev.refundfence.store.race;
 
-import dev.refundfence.refund.Decision;
-import dev.refundfence.refund.Decision.Why;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.ProviderOutcome.NotFound;
-import dev.refundfence.refund.ReviewReason;
+import dev.refundfence.rules.Decision;
+import dev.refundfence.rules.Decision.Why;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;

@@ -3,7 +3,7 @@ package dev.refundfence.store.review;
 import static dev.refundfence.store.review.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;

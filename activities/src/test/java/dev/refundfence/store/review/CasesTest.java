@@ -5,10 +5,10 @@ import static dev.refundfence.store.review.Resolution.BOTH_OWED;
 import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Dispute;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.ProviderOutcome;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import java.util.Collections;

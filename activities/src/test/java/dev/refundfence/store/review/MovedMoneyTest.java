@@ -6,10 +6,10 @@ import static dev.refundfence.store.review.Resolution.DISMISS_OUTFLOW;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ProviderOutcome.Failed;
-import dev.refundfence.refund.ProviderOutcome.Succeeded;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.BookAudit;

@@ -10,11 +10,11 @@ import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.PaymentRead;
-import dev.refundfence.refund.ProviderOutcome;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;

@@ -12,13 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.refundfence.refund.BeginAnswer;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.NextAction;
-import dev.refundfence.refund.Outflow;
-import dev.refundfence.refund.PaymentBooks;
-import dev.refundfence.refund.ProviderOutcome;
+import dev.refundfence.rules.BeginAnswer;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ServerIdentity;

@@ -3,11 +3,11 @@ package dev.refundfence.store.review;
 import static dev.refundfence.store.review.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CallResult;
-import dev.refundfence.refund.Dispute;
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.ProviderEvent;
-import dev.refundfence.refund.ReportedRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.BookAudit;
@@ -82,7 +82,7 @@ public record ReviewFixture(StoreFixture store) {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.About(key, id),
                 order -> refund.outcome(),
-                new CallResult.Reply("succeeded", amount, "{}"),
+                new Reply("succeeded", amount, "{}"),
                 refund);
         new EvidenceInbox(store.transactions)
                 .store(new EvidenceInbox.EvidenceSource(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);

@@ -1,9 +1,9 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.ProviderKey;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.util.List;

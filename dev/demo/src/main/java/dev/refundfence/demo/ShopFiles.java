@@ -1,8 +1,8 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.TextFiles;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.io.UncheckedIOException;

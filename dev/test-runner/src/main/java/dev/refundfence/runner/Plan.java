@@ -156,7 +156,8 @@ record Plan(String tags, List<String> names, List<LongRun> longRuns, boolean dai
                 .toList();
         List<Fork> forks = new ArrayList<>();
         for (Path module : modules(home)) {
-            String name = prefix + module.getFileName();
+            // Two modules are named "ledger".
+            String name = prefix + (module.getParent().endsWith("providers") ? "provider-" : "") + module.getFileName();
             forks.add(new Fork(
                     name + "-own-stack",
                     module,

@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli.submit;
 
-import dev.refundfence.app.files.LineFaults;
+import dev.refundfence.csv.LineFaults;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongConsumer;

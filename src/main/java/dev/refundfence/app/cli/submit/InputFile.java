@@ -2,8 +2,8 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.submit.Lines.CsvLines;
 import dev.refundfence.app.cli.submit.Lines.JsonLines;
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

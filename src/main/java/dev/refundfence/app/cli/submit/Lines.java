@@ -2,11 +2,11 @@ package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.submit.Order.PaymentLine;
 import dev.refundfence.app.cli.submit.Order.RefundLine;
-import dev.refundfence.app.files.BoundedReader;
-import dev.refundfence.app.files.Columns;
-import dev.refundfence.app.files.CsvFile;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.csv.BoundedReader;
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.TextFiles;
 import dev.refundfence.http.StrictJson;
 import java.io.BufferedReader;
 import java.io.Closeable;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.files.CsvRow;
-import dev.refundfence.refund.Money;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.CsvRow;
 import dev.refundfence.workflow.contract.PaymentOrder;
 import dev.refundfence.workflow.contract.PaymentOrders;
 import dev.refundfence.workflow.contract.RefundOrder;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli.submit;
 
 import dev.refundfence.app.cli.submit.Answer.Status;
-import dev.refundfence.app.files.TextFiles;
+import dev.refundfence.csv.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.cli.submit.Check.SeenKeys;
 import dev.refundfence.app.cli.submit.Order.RefundLine;
-import dev.refundfence.app.files.BoundedReader;
+import dev.refundfence.csv.BoundedReader;
 import dev.refundfence.http.RequestReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRefusal;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.Scope;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

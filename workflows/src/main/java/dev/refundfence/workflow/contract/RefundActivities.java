@@ -1,11 +1,11 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.WriteAnswer;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;

@@ -1,11 +1,11 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRefusal;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Scope;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundRuns.Deadline;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;

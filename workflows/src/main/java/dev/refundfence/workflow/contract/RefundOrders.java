@@ -1,12 +1,12 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundRequest.Extras;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.Scope;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;

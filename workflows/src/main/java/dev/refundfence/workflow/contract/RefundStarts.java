@@ -1,6 +1,6 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.refund.RefundKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundRequest;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;

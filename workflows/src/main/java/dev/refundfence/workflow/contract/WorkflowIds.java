@@ -1,9 +1,9 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundKey;
-import dev.refundfence.refund.Scope;
 import java.math.BigInteger;
 import java.util.UUID;
 

@@ -2,12 +2,12 @@ package dev.refundfence.workflow.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.Money;
-import dev.refundfence.refund.OperationKey;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
 import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundKey;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.Scope;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

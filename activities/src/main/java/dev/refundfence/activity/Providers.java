@@ -1,0 +1,43 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.provider.ProviderGateway;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The providers that this process is configured for, by name. Immutable. */
+public final class Providers {
+
+    private final Map<String, ProviderGateway> byName;
+
+    /** Takes a copy. */
+    public Providers(Map<String, ProviderGateway> byName) {
+        this.byName = Map.copyOf(byName);
+    }
+
+    /** The names of all configured providers. */
+    public Set<String> names() {
+        return byName.keySet();
+    }
+
+    /** The provider of that name; null if this process has none. */
+    public @Nullable ProviderGateway find(String name) {
+        return byName.get(name);
+    }
+
+    /** How many permits of that provider's rate limit one call takes; 1 if it is not configured here. */
+    public int permitsPerCall(String name) {
+        ProviderGateway gateway = byName.get(name);
+        return gateway == null ? 1 : gateway.contract().requestsPerSend();
+    }
+
+    /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */
+    public ProviderGateway get(String name) {
+        ProviderGateway gateway = byName.get(name);
+        if (gateway == null) {
+            throw new IllegalStateException("provider '" + name + "' is not configured here: set refunds.providers."
+                    + name + ".type and .base-url");
+        }
+        return gateway;
+    }
+}

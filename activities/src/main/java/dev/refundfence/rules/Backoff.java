@@ -1,0 +1,47 @@
+package dev.refundfence.rules;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Capped exponential backoff. There is no jitter, because the provider's gate already spreads refunds that are due together. */
+public final class Backoff {
+
+    // About as long as a lost packet or a provider's restart takes.
+    static final Duration FIRST = Duration.ofSeconds(1);
+
+    // A dozen calls an hour per refund during a long outage, and a short wait after it.
+    static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
+    public static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
+
+    // 2^9 seconds already exceed LONGEST; more doublings could overflow.
+    private static final int MOST_DOUBLINGS = 9;
+
+    private Backoff() {}
+
+    /** The wait after {@code tries} failed tries, counted from 1. */
+    static Duration after(int tries) {
+        int doublings = Math.clamp(tries - 1L, 0, MOST_DOUBLINGS);
+        return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
+    }
+
+    /** The same, but at least the provider's {@code retryAfter}, if there is one. */
+    static Duration after(int tries, @Nullable Duration retryAfter) {
+        Duration own = after(tries);
+        return retryAfter == null ? own : longer(own, shorter(retryAfter, LONGEST_ASKED_FOR));
+    }
+
+    /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
+    static Duration asLongAgain(Duration passed) {
+        return longer(FIRST, shorter(passed, LONGEST_ASKED_FOR));
+    }
+
+    static Duration longer(Duration a, Duration b) {
+        return a.compareTo(b) >= 0 ? a : b;
+    }
+
+    private static Duration shorter(Duration a, Duration b) {
+        return a.compareTo(b) <= 0 ? a : b;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.refund.Fence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one call ended.
+ *
+ * @param key the refund; not its row id, which can belong to another refund after a database restore
+ * @param fence the claim that made the call
+ * @param kind a send or a look-up
+ * @param outcome the adapter's interpretation
+ * @param reply the provider's reply; null if there was none, as after a time-out
+ */
+public record CallResult(
+        RefundKey key,
+        Fence fence,
+        NextAction kind,
+        ProviderOutcome outcome,
+        @Nullable Reply reply) {}

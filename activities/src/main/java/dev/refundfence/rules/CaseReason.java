@@ -1,0 +1,36 @@
+package dev.refundfence.rules;
+
+import java.util.Locale;
+
+/** Why a payment's outflows need a person. A refund in review has a {@code ReviewReason} instead. */
+public enum CaseReason {
+    /** The caller heard that the refund was not paid by the provider, but an outflow for it is confirmed. */
+    SUCCEEDED_AFTER_FAILED,
+    /** One debt may have been paid twice, with or without a refund of ours (docs/outflows.md). */
+    PAID_TWICE,
+    /** The refund succeeded, but its confirmed outflow has another id or amount than the caller heard. */
+    BOOKING_DIFFERS,
+    /** The caller heard that the refund was paid, but the outflow that paid it no longer counts for it, or is too small. */
+    NOT_PAID_AFTER_ALL,
+    /** More has left the payment than was captured. */
+    EXCEEDS_CAPTURED,
+    /** No look-up has confirmed or refuted a hint in time. */
+    HINT_UNPROVEN,
+    /** An operator has recorded a transfer, and no second one has confirmed it. */
+    TRANSFER_UNAPPROVED;
+
+    /** Whether the facts are known, so that two operators can accept them. In the other cases they must decide what is true. */
+    public boolean isDifference() {
+        return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
+    }
+
+    /** The stored value. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
+    public static CaseReason of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,201 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.Outflow.Kind;
+import dev.refundfence.rules.PaymentBooks.Answer;
+import dev.refundfence.rules.PaymentBooks.Booking;
+import dev.refundfence.rules.PaymentBooks.Case;
+import dev.refundfence.rules.PaymentBooks.Refund;
+import dev.refundfence.rules.Payouts.Payout;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the cases of one payment. Pure. */
+record CaseRules(PaymentBooks books, Money captured, List<Refund> refunds, List<Answer> answers) {
+
+    List<Case> cases() {
+        List<Case> cases = new ArrayList<>();
+        for (Refund refund : refunds) {
+            CaseReason reason = difference(refund);
+            if (reason != null) {
+                String facts = refund.state() + " " + refund.booking() + " " + money(refund) + unpaid();
+                cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
+            }
+        }
+        for (Outflow outflow : books.outflows()) {
+            boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
+            if (proposed || outflow.status().isOverdue()) {
+                CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
+                cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
+            }
+        }
+        long excess = books.sum(Outflow::isConfirmed) - captured.minor();
+        if (excess > 0) {
+            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
+        } else {
+            new Payouts(books, answers).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
+        }
+        return cases;
+    }
+
+    /**
+     * What operators accept with a case: all the money that may have paid the refund's debt. They may have accepted it because other
+     * money stood in for the missing one, or because one of two payouts had not arrived.
+     */
+    private String money(@Nullable Refund refund) {
+        return Stream.of(
+                        refund == null ? Stream.<Outflow>of() : confirmedFor(refund).stream(),
+                        books.unusual(),
+                        books.outflows().stream().filter(outflow -> debtsClosedBy(outflow) > 0))
+                .flatMap(Function.identity())
+                .filter(Outflow::isConfirmed)
+                .distinct()
+                .sorted(Comparator.comparingLong(Outflow::id))
+                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.pays() + " " + paid.isPending() + " "
+                        + debtsClosedBy(paid))
+                .toList()
+                .toString();
+    }
+
+    /** What has failed or come back. Operators may have accepted a difference for money that only they had seen, or that was still to come. */
+    private String unpaid() {
+        return books.outflows().stream()
+                        .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
+                        .map(outflow -> outflow.id() + " " + outflow.status().proven())
+                        .toList()
+                + " "
+                + refunds.stream()
+                        .filter(refund -> refund.byOperator() && refund.endedUnpaid())
+                        .map(Refund::id)
+                        .toList();
+    }
+
+    /** An open dispute may still be won, and the money of an open refund is compared when that has ended. */
+    private List<Payout> payouts() {
+        Map<Long, List<Refund>> paid = new HashMap<>();
+        for (Refund refund : refunds) {
+            confirmedFor(refund)
+                    .forEach(outflow -> paid.computeIfAbsent(outflow.id(), id -> new ArrayList<>())
+                            .add(refund));
+        }
+        return books.outflows().stream()
+                .filter(outflow -> outflow.isConfirmed() && !(outflow.kind() == Kind.DISPUTE && outflow.isPending()))
+                .map(outflow -> new Payout(outflow, paid.getOrDefault(outflow.id(), List.of())))
+                .filter(payout -> payout.refunds().stream()
+                        .allMatch(refund -> refund.state().isClosed()))
+                .toList();
+    }
+
+    /** The case names the newest refund that may have been paid before. What operators accept says nothing about a further payout. */
+    private Case paidTwice(Payouts.Repeat repeat) {
+        Refund newest = repeat.of().stream()
+                .flatMap(payout -> payout.refunds().stream())
+                .max(Comparator.comparingLong(Refund::id))
+                .orElse(null);
+        return new Case(
+                CaseReason.PAID_TWICE,
+                newest == null ? null : newest.id(),
+                repeat.outflow().id(),
+                newest == null ? books.counted(repeat.outflow()) : newest.amountMinor(),
+                repeat.of().stream().map(payout -> payout.outflow().id()).toList() + " " + money(newest));
+    }
+
+    @Nullable
+    CaseReason difference(Refund refund) {
+        if (!refund.state().isClosed()) {
+            return null;
+        }
+        List<Outflow> paid = confirmedFor(refund);
+        if (paid.size() != 1) {
+            return !paid.isEmpty() ? CaseReason.PAID_TWICE : refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        }
+        Outflow only = paid.getFirst();
+        Booking booking = refund.booking();
+        if (booking != null) {
+            boolean asTold = books.isBooked(only)
+                    && (only.amount() == null || booking.moved().equals(only.amount()));
+            if (!asTold || mayBeMistyped(only)) {
+                return CaseReason.BOOKING_DIFFERS;
+            }
+            return only.isPending() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        }
+        boolean own = Objects.equals(only.pays(), refund.id());
+        if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
+            return CaseReason.SUCCEEDED_AFTER_FAILED;
+        }
+        return own || (covers(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+    }
+
+    long shortfall(Refund refund, List<Outflow> others) {
+        if (!refund.isToldPaid()) {
+            return 0;
+        }
+        Booking booking = refund.booking();
+        long told = booking != null && booking.moved().currency().equals(captured.currency())
+                ? booking.moved().minor()
+                : refund.amountMinor();
+        long paid = Stream.concat(
+                        confirmedFor(refund).stream(),
+                        others.stream().filter(other -> other.isConfirmed() && books.hasKnownAmount(other)))
+                .distinct()
+                .mapToLong(outflow -> Math.min(books.counted(outflow), told))
+                .sum();
+        return Math.max(0, told - paid);
+    }
+
+    /** Whether only operators have named it, while the provider names another id for the same refund. */
+    private boolean mayBeMistyped(Outflow booked) {
+        return booked.status().proven() == null
+                && booked.source().isRefutable()
+                && books.outflows().stream()
+                        .anyMatch(other -> other.kind() == Kind.REFUND
+                                && Objects.equals(other.pays(), booked.pays())
+                                && !other.source().isRefutable());
+    }
+
+    /** Whether it is known to be enough for all the refunds that it is said to have paid. */
+    private boolean covers(Outflow outflow) {
+        return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
+    }
+
+    private long debtsClosedBy(Outflow outflow) {
+        long debts = answers.stream()
+                .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
+                .map(answer -> books.refund(answer.refundId()))
+                .filter(Refund::paidAnotherWay)
+                .distinct()
+                .mapToLong(Refund::amountMinor)
+                .sum();
+        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
+        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isToldPaid() : books.isBooked(outflow))) {
+            return debts;
+        }
+        // Its own refund is a further debt, unless operators have taken that for the one that they closed.
+        boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow)))
+                || answers.stream()
+                        .anyMatch(answer -> answer.paid()
+                                && Objects.equals(answer.outflowId(), outflow.id())
+                                && answer.refundId() != own.id()
+                                && !answer.names(own));
+        return isFurtherDebt ? debts + own.amountMinor() : debts;
+    }
+
+    /** Its own confirmed outflows, and those that have paid its debt according to two operators. */
+    private List<Outflow> confirmedFor(Refund refund) {
+        Stream<Outflow> others = answers.stream()
+                .filter(answer -> refund.isToldPaid() && answer.paid() && answer.refundId() == refund.id())
+                .flatMap(answer ->
+                        books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
+        return Stream.concat(books.paying(refund).stream(), others)
+                .filter(Outflow::isConfirmed)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.refundfence.rules;
+
+import java.util.Locale;
+
+/** Why a refund changed its state: the second column of {@link RefundTransitions}, and {@code refund_transitions.cause}. */
+public enum Cause {
+    /** Acceptance stored the refund and reserved its amount. */
+    ACCEPTED,
+    /** Acceptance stored a refusal. */
+    REFUSED,
+    /** A worker claimed a refund that was due. */
+    CLAIMED,
+    /** A worker took over a refund whose lease had expired. */
+    TAKEN_OVER,
+    /** The provider confirmed the refund, and it was booked. */
+    COMPLETED,
+    /** The holder released the refund until its next call is due. */
+    RESCHEDULED,
+    /** The provider confirmed that no money moved and none will. */
+    FAILED,
+    /** The rules cannot decide, so an operator must. */
+    REVIEW,
+    /** The caller cancelled the refund before any send began. */
+    CANCELLED,
+    /** New evidence arrived during a review, so the refund is looked up again. */
+    REOPENED,
+    /** An operator requested another look-up. */
+    LOOK_UP_AGAIN,
+    /** An operator requested another send, with the same key. */
+    SEND_AGAIN,
+    /** An operator has proof that the money moved. */
+    CONFIRM_SUCCEEDED,
+    /** An operator has proof that no money moved and none will. */
+    CONFIRM_NOTHING_MOVED,
+    /** Two operators recorded that the customer got the money another way, such as by bank transfer. */
+    PAID_ANOTHER_WAY,
+    /** Two operators said that other money has paid the same debt. */
+    ALREADY_PAID,
+    /** Two operators said that the other money was for other debts, so the refund is sent. */
+    BOTH_OWED,
+    /** The money came back after a booked success. */
+    RETURNED;
+
+    /** The stored value. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
+    public static Cause of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+}

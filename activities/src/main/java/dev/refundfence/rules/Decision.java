@@ -1,0 +1,68 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.OperatorText;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** What to do with a refund, given all its evidence. A decision has no effect until a fenced write applies it. */
+public sealed interface Decision {
+
+    /** One line for operators. */
+    default String text() {
+        return OperatorText.line(
+                switch (this) {
+                    case Complete c -> "complete: book refund " + c.providerRefundId();
+                    case Reschedule r ->
+                        "reschedule: " + r.next().word() + " in " + OperatorText.time(r.after()) + ", because "
+                                + r.why().text();
+                    case Fail f -> "fail: " + f.code();
+                    case Review r ->
+                        "review: " + r.reason().word() + ", because " + r.why().text();
+                });
+    }
+
+    /** What the workflow is told of it. */
+    default CallReport.Verdict verdict() {
+        return switch (this) {
+            case Complete c -> CallReport.Verdict.COMPLETE;
+            case Reschedule r -> CallReport.Verdict.RESCHEDULE;
+            case Fail f -> CallReport.Verdict.FAIL;
+            case Review r -> CallReport.Verdict.MANUAL_REVIEW;
+        };
+    }
+
+    /** Book the refund as done. */
+    record Complete(String providerRefundId) implements Decision {}
+
+    /**
+     * Release the claim and call again later.
+     *
+     * @param next what the next claim is for
+     * @param after how long to wait, by the database's clock
+     * @param why the explanation
+     */
+    record Reschedule(NextAction next, Duration after, Why why) implements Decision {}
+
+    /** No money moved and none will: book the failure and release the reservation. {@code code} is the provider's. */
+    record Fail(String code) implements Decision {}
+
+    /** An operator must decide. */
+    record Review(ReviewReason reason, Why why) implements Decision {}
+
+    /**
+     * The explanation of a reschedule or a review.
+     *
+     * @param text for operators
+     * @param providerRefundId the id from a pending reply, to be stored with the job; null if none
+     */
+    record Why(String text, @Nullable String providerRefundId) {
+
+        /** An explanation without a refund id. */
+        public static Why because(String text) {
+            return new Why(text, null);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.refundfence.rules;
+
+import java.util.Locale;
+
+/** Why a refund that is ready may not be sent yet. It keeps its reservation, and goes on by itself when the cause is gone. */
+public enum Hold {
+    /** The payment is disputed. */
+    DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
+    /** An operator must approve the refund. */
+    APPROVAL("it is sent when an operator has approved it");
+
+    private final String explanation;
+
+    Hold(String explanation) {
+        this.explanation = explanation;
+    }
+
+    /** The stored value. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The refund's {@code pending_reason}, which callers and operators read. */
+    public String text() {
+        return "held: " + explanation;
+    }
+}

@@ -1,0 +1,190 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One movement of money from a payment to its customer, whoever caused it (docs/outflows.md). Times are the database's.
+ *
+ * @param reference the provider's id of the refund or dispute, or our own name for a transfer
+ * @param pays the row id of the refund that it pays; null if none
+ * @param assigned whether it was made outside, and an operator has said that it pays that refund
+ * @param amount as reported; null if unknown
+ * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it
+ * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
+ * @param countedAt since when it counts, with this amount; null if it never did
+ * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
+ */
+public record Outflow(
+        long id,
+        Kind kind,
+        String reference,
+        @Nullable Long pays,
+        boolean assigned,
+        @Nullable Money amount,
+        OutflowStatus status,
+        Source source,
+        boolean watched,
+        @Nullable Instant madeBy,
+        @Nullable Instant countedAt,
+        @Nullable Instant confirmedAt) {
+
+    /** How the money left. */
+    public enum Kind {
+        /** A refund at the provider, ours or not. */
+        REFUND,
+        /** A chargeback. */
+        DISPUTE,
+        /** A payout in another way, such as a bank transfer. */
+        TRANSFER,
+        /** Money that the provider says has left, without naming the refund or dispute. See {@code PaymentHint}. */
+        UNEXPLAINED;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static Kind of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** What is known about the money. */
+    public enum State {
+        /** Only a hint or a proposal shows it. It counts. */
+        REPORTED,
+        /** The provider or two operators have confirmed that it is gone or on its way. It counts. */
+        CONFIRMED,
+        /** It failed, came back, was refuted or was dismissed. */
+        REVERSED;
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static State of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** Who told us of it. */
+    public enum Source {
+        SEND,
+        LOOKUP,
+        EVENT,
+        SETTLEMENT,
+        CALLER,
+        OPERATOR;
+
+        /** Whether a person wrote it, so that the provider's denials refute it. */
+        public boolean isRefutable() {
+            return this == SETTLEMENT || this == OPERATOR;
+        }
+
+        /** The stored value. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Parses a stored value. */
+        public static Source of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** The reference of the transfer that the proposal with this id has recorded. */
+    public static String transferOf(long proposal) {
+        return "resolution-" + proposal;
+    }
+
+    public State state() {
+        return status.state();
+    }
+
+    /** Whether it lowers the payment's balance. */
+    public boolean counts() {
+        return state() != State.REVERSED;
+    }
+
+    public boolean isConfirmed() {
+        return state() == State.CONFIRMED;
+    }
+
+    /** Whether the provider has last shown it as on its way, or a dispute as open. */
+    boolean isPending() {
+        return status.proven() == ReportedRefund.Status.PENDING;
+    }
+
+    /** When we learnt that this money is gone. A dispute that a file shows while it is open is news again when it is lost. */
+    Instant learntAt() {
+        return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
+    }
+
+    /** Whether we had heard of it, or the provider had made it, before that time. */
+    public boolean leftBefore(Instant time) {
+        return isBefore(countedAt, time) || isBefore(madeBy, time);
+    }
+
+    /** Whether operators have dismissed it, and the provider has since said something that is not looked up yet. */
+    public boolean isDismissedButInDoubt() {
+        OutflowStatus.Doubt doubt = status.doubt();
+        return !counts() && status.overruled() && doubt != null && !doubt.refutable() && status.isInDoubt();
+    }
+
+    /** Whether it is confirmed, and a hint that no look-up has answered says something else than "succeeded". */
+    public boolean mayHaveComeBack() {
+        OutflowStatus.Doubt doubt = status.doubt();
+        return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
+    }
+
+    /** Whether it has succeeded, and {@code before} was pending, or was a refund that the provider had put in doubt. */
+    public boolean hasArrivedSince(Outflow before) {
+        OutflowStatus.Doubt doubt = before.status.doubt();
+        boolean wasDoubted = kind == Kind.REFUND && doubt != null && !doubt.refutable() && before.mayHaveComeBack();
+        return status.proven() == ReportedRefund.Status.SUCCEEDED
+                && (before.isPending() || (wasDoubted && !mayHaveComeBack()));
+    }
+
+    /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
+    boolean isDismissedAgainstProof() {
+        return !counts()
+                && source != Source.CALLER
+                && status.proven() != null
+                && status.proven() != ReportedRefund.Status.FAILED;
+    }
+
+    /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
+    public boolean needsLookUp() {
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && source != Source.CALLER;
+        return status.needsLookUp()
+                || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
+    }
+
+    /** What a decision about it rests on. */
+    public String facts() {
+        return money() + " " + status.isInDoubt();
+    }
+
+    /** What is known about the money, leaving hints aside. */
+    public String money() {
+        return id + " " + state() + " " + amount + " " + pays + " " + status.proven();
+    }
+
+    /** For people, such as {@code refund re_1 of 25.00 EUR}. */
+    public String describe() {
+        String of = amount == null || amount.minor() == 0 ? "" : " of " + amount;
+        return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+    }
+
+    static boolean isBefore(@Nullable Instant time, Instant than) {
+        return time != null && time.isBefore(than);
+    }
+}

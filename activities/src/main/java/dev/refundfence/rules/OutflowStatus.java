@@ -1,0 +1,271 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.rules.Outflow.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about one outflow, and how hints, proofs and people change that. All methods are pure, and {@code now} is database
+ * time.
+ *
+ * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still counts, and is in doubt. A
+ * look-up then proves the failure, which reverses the outflow. If no look-up answers for a day, the doubt is overdue: a case.
+ *
+ * @param proven what the provider has last proven; null if nothing
+ * @param overruled whether operators have set the state, or have closed a refund with it
+ * @param doubt the hint that no proof has answered; null if there is none
+ */
+public record OutflowStatus(
+        State state,
+        @Nullable Status proven,
+        boolean overruled,
+        @Nullable Doubt doubt) {
+
+    /** Nothing is known yet. */
+    public static final OutflowStatus NONE = new OutflowStatus(State.REVERSED, null, false, null);
+
+    /**
+     * A hint that waits for its proof.
+     *
+     * @param refutable whether a person wrote it
+     * @param denials how many look-ups have contradicted it
+     * @param firstDeniedAt null while there is no denial
+     * @param overdue whether a person must decide
+     */
+    public record Doubt(
+            Status says,
+            boolean refutable,
+            Instant since,
+            int denials,
+            @Nullable Instant firstDeniedAt,
+            boolean overdue) {
+
+        // Hints come in any order. A look-up may lag behind one of a failure, so no other hint replaces that.
+        private Doubt and(Status also, boolean alsoRefutable) {
+            if (says == Status.FAILED && also != Status.FAILED) {
+                return this;
+            }
+            // Any proof of a success would end a doubt that says "succeeded", even a proof that is older than this
+            // hint.
+            if (also == Status.SUCCEEDED) {
+                return new Doubt(says, alsoRefutable && refutable, since, 0, null, overdue);
+            }
+            return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, null, overdue);
+        }
+
+        private Doubt denied(LookupPromise promise, Instant now) {
+            return now.isBefore(since.plus(promise.visibilityDelay()))
+                    ? this
+                    : new Doubt(
+                            says, refutable, since, denials + 1, firstDeniedAt == null ? now : firstDeniedAt, overdue);
+        }
+
+        private boolean isRefuted(LookupPromise promise, Instant now) {
+            return firstDeniedAt != null
+                    && denials >= promise.notFoundTimes()
+                    && !now.isBefore(firstDeniedAt.plus(promise.notFoundSpan()));
+        }
+
+        private Doubt forPeople() {
+            return new Doubt(says, refutable, since, denials, firstDeniedAt, true);
+        }
+    }
+
+    /** Whether a hint says something else than the books. A hint of a failure is kept for a success that may arrive after it. */
+    public boolean isInDoubt() {
+        return doubt != null && !(state == State.REVERSED && doubt.says() == Status.FAILED);
+    }
+
+    /** Whether the doubt is a case for a person. */
+    public boolean isOverdue() {
+        return doubt != null && doubt.overdue() && isInDoubt();
+    }
+
+    /** Whether the provider has more to tell. */
+    public boolean needsLookUp() {
+        return isInDoubt() || proven == Status.PENDING;
+    }
+
+    /**
+     * After a hint. It can make an outflow count, but never stop counting. The provider's own word counts even against operators who
+     * dismissed the outflow, if it had proven nothing or reports a success: the money may have come back, and left again.
+     *
+     * @param failureIsFinal false if the provider may execute a failed refund again
+     */
+    public OutflowStatus hinted(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
+        // A bank transfer that comes back makes a succeeded refund pending again, and we may not know of the success
+        // yet.
+        boolean agrees = says == Status.FAILED
+                ? state == State.REVERSED && (overruled || proven == Status.FAILED)
+                : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven != null);
+        if (agrees) {
+            return this;
+        }
+        boolean isNews = proven == null || (proven != Status.FAILED && says == Status.SUCCEEDED);
+        boolean revives = state == State.REVERSED
+                && says != Status.FAILED
+                && (!overruled || (isNews && !refutable))
+                && (proven != Status.FAILED || (!failureIsFinal && says != Status.UNKNOWN));
+        return new OutflowStatus(
+                revives ? State.REPORTED : state,
+                proven,
+                overruled && !revives,
+                doubt == null ? new Doubt(says, refutable, now, 0, null, false) : doubt.and(says, refutable));
+    }
+
+    /** After a file's line about a dispute. Where the provider has proven the loss, the line may be a further amount, so a look-up is due. */
+    public OutflowStatus chargedBackAgain(Instant now) {
+        return state == State.CONFIRMED && proven != null && doubt == null
+                ? hinted(Status.UNKNOWN, true, false, now)
+                : this;
+    }
+
+    /**
+     * After a proof. A failure beats a success in any order, unless the provider executes failed refunds again.
+     *
+     * @param current whether it is known to be newer than all other proofs
+     */
+    public OutflowStatus proven(Status shown, boolean current, boolean failureIsFinal, Instant now) {
+        boolean failed = shown == Status.FAILED;
+        boolean contradicts = failed ? state != State.REVERSED : proven == Status.FAILED;
+        if (shown == Status.UNKNOWN || (contradicts && !current && !failureIsFinal)) {
+            return hinted(shown, false, failureIsFinal, now);
+        }
+        if ((!failed && proven == Status.FAILED && failureIsFinal)
+                || (shown == Status.PENDING && proven == Status.SUCCEEDED && !current)) {
+            return this;
+        }
+        boolean stands = overruled && shown == proven;
+        boolean mayBeNewer = !failed
+                && doubt != null
+                && (doubt.says() == Status.FAILED
+                        || doubt.says() == Status.UNKNOWN
+                        || (doubt.says() == Status.PENDING && shown == Status.SUCCEEDED));
+        // Operators may have seen a return that is newer than this first proof.
+        if (overruled && state == State.REVERSED && proven == null && !failed) {
+            return new OutflowStatus(
+                    State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, null, false));
+        }
+        return new OutflowStatus(
+                stands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, stands, mayBeNewer ? doubt : null);
+    }
+
+    /** After a look-up that began after the newest hint, and showed the outflow. */
+    public OutflowStatus shown(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
+        if (shown == Status.UNKNOWN) {
+            return unanswered(contract, now);
+        }
+        OutflowStatus after = proven(shown, true, failureIsFinal, now);
+        Doubt open = after.doubt;
+        if (doubt == null || open == null || open.says() != Status.FAILED || after.state == State.REVERSED) {
+            return after.with(null);
+        }
+        Doubt denied = open.denied(contract.lookup(), now);
+        return denied.refutable() && denied.isRefuted(contract.lookup(), now)
+                ? after.with(null)
+                : after.with(denied).unanswered(contract, now);
+    }
+
+    /**
+     * After a look-up that did not find the outflow. That says nothing against the provider's own word, because a key of the wrong
+     * account gets the same reply.
+     *
+     * @param refutable whether only people have told of it
+     */
+    public OutflowStatus notFound(boolean refutable, ProviderContract contract, Instant now) {
+        if (doubt == null || !refutable || proven != null) {
+            return unanswered(contract, now);
+        }
+        Doubt denied = doubt.denied(contract.lookup(), now);
+        if (!denied.isRefuted(contract.lookup(), now)) {
+            return with(denied);
+        }
+        // Two operators may have mistyped the id of a real refund, so reversing it is for people too.
+        return state == State.CONFIRMED
+                ? with(denied.forPeople())
+                : new OutflowStatus(State.REVERSED, null, overruled, null);
+    }
+
+    /** After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again, and an earlier proof stands. */
+    public OutflowStatus noRefund(Instant now) {
+        if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
+            return proven(Status.SUCCEEDED, true, true, now).with(null);
+        }
+        return overruled && state == State.CONFIRMED ? with(null) : NONE;
+    }
+
+    /** After a look-up without an answer, or where none is possible. */
+    public OutflowStatus unanswered(ProviderContract contract, Instant now) {
+        if (doubt == null || doubt.overdue()) {
+            return this;
+        }
+        // Where nothing can be asked, "pending" after a success is nearly always a late webhook.
+        if ((state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal())
+                || (state == State.CONFIRMED
+                        && isPendingAgain()
+                        && contract.lookup().ways().isEmpty())) {
+            return with(null);
+        }
+        if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
+            return this;
+        }
+        // Operators may have mistyped the id, and the provider can still say so when it answers again.
+        if (state == State.CONFIRMED
+                && proven == null
+                && doubt.refutable()
+                && doubt.says() == Status.SUCCEEDED
+                && contract.lookup().findsAnyRefund()) {
+            return this;
+        }
+        boolean changesNoSum = state == State.CONFIRMED
+                && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)
+                && !isPendingAgain();
+        return with(changesNoSum ? null : doubt.forPeople());
+    }
+
+    /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
+    public OutflowStatus overruledAs(State decided) {
+        return new OutflowStatus(decided, lastWord(), true, null);
+    }
+
+    /** A proven failure is outdated by a hint that has made the outflow count again, or that has become a case. */
+    private @Nullable Status lastWord() {
+        return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
+    }
+
+    /** After operators have closed a refund with it. An id that the provider has not confirmed is in doubt. */
+    public OutflowStatus booked(Instant now) {
+        if (state == State.CONFIRMED) {
+            return new OutflowStatus(state, proven, true, doubt);
+        }
+        boolean mayHaveFailed = doubt != null && doubt.says() == Status.FAILED;
+        return new OutflowStatus(
+                State.CONFIRMED,
+                lastWord(),
+                true,
+                mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, null, false));
+    }
+
+    /** When to look it up next, after a look-up: as long as it has been in doubt, within the contract's polling intervals. */
+    public Duration pause(Instant countedAt, TimeLimits limits, Instant now) {
+        Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
+        return Backoff.longer(
+                limits.polling().getFirst(),
+                Collections.min(List.of(age, limits.polling().getLast())));
+    }
+
+    private boolean isPendingAgain() {
+        return doubt != null && doubt.says() == Status.PENDING && proven == Status.SUCCEEDED;
+    }
+
+    private OutflowStatus with(@Nullable Doubt other) {
+        return new OutflowStatus(state, proven, overruled, other);
+    }
+}

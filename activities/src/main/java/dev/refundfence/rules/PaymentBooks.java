@@ -1,0 +1,400 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.Outflow.Kind;
+import dev.refundfence.rules.Outflow.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One payment's refunds and outflows, and all that follows from them: its sums, its cases, and the money that may have paid a
+ * refund's debt already (docs/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
+ */
+public final class PaymentBooks {
+
+    /**
+     * A refund, which says what became of an order.
+     *
+     * @param newestShown the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has approved it
+     * @param byOperator whether an operator asked for it, so that its caller may not know of it
+     * @param sent whether a send was begun
+     * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
+     * @param refused whether it was refused at acceptance, so that it was never owed
+     * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
+     * @param booking what its caller heard was paid; null unless it has succeeded
+     */
+    public record Refund(
+            long id,
+            String operationKey,
+            long amountMinor,
+            Instant acceptedAt,
+            @Nullable Long newestShown,
+            RefundState state,
+            boolean byOperator,
+            boolean sent,
+            boolean turnedAway,
+            boolean refused,
+            boolean endedUnpaid,
+            boolean paidAnotherWay,
+            @Nullable Booking booking) {
+
+        /** Whether its caller last heard that the customer has the money. */
+        public boolean isToldPaid() {
+            return state == RefundState.SUCCEEDED || paidAnotherWay;
+        }
+
+        /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
+        boolean explains(Outflow outflow, long countedMinor) {
+            return !endedUnpaid && wasSentAs(outflow, countedMinor);
+        }
+
+        boolean wasSentAs(Outflow outflow, long countedMinor) {
+            return sent
+                    && !turnedAway
+                    && outflow.kind() == Kind.REFUND
+                    && !outflow.assigned()
+                    && countedMinor == amountMinor;
+        }
+
+        /** Whether {@code other} may be another request for its debt: a later one, or any if one of the two is an operator's. */
+        boolean mayBeRepeatedBy(Refund other) {
+            return other.id() != id && (other.id() > id || byOperator || other.byOperator());
+        }
+
+        /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
+        boolean mayBeAskedAgain() {
+            return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
+        }
+    }
+
+    /** The provider's refund that a refund was booked as, and when. */
+    public record Booking(String providerRefundId, Money moved, Instant at) {}
+
+    /**
+     * What two operators have said about a refund and one of its suspects, which is an outflow or another refund.
+     *
+     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt; null if none
+     * @param paid false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
+     */
+    public record Answer(
+            long refundId,
+            @Nullable Long outflowId,
+            @Nullable Long otherRefundId,
+            boolean paid,
+            Instant at) {
+        /** Whether it is about that outflow as it is now. One that has begun to count again is new to the operators. */
+        boolean knew(Outflow outflow) {
+            return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
+        }
+
+        boolean names(Refund other) {
+            return Objects.equals(otherRefundId, other.id());
+        }
+    }
+
+    /**
+     * The payment's balance.
+     *
+     * @param reserved the orders of its open refunds
+     * @param refunded the outflows that its succeeded refunds were booked as
+     * @param outside all else that counts
+     * @param reported the part of {@code outside} that only reported outflows cause
+     * @param irregular how many outflows may stop a send or are not proven, plus the operators' refunds that are open or paid, because those
+     *     cease to be plain when another refund fails, plus the refunds paid another way, whose retries may be cases
+     */
+    public record Sums(long reserved, long refunded, long outside, long reported, int irregular) {}
+
+    /** Something that a person must decide. {@code facts} changes whenever what it rests on does. */
+    public record Case(
+            CaseReason reason,
+            @Nullable Long refundId,
+            @Nullable Long outflowId,
+            long amountMinor,
+            String facts) {}
+
+    /**
+     * An outflow as people see it.
+     *
+     * @param amount as reported; null if unknown
+     * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
+     * @param operationKey the refund that it pays; null if none
+     * @param proven what the provider has last proven; null if nothing
+     * @param inDoubt whether a hint about it waits for its proof
+     * @param since since when it counts; null if it never did
+     */
+    public record Entry(
+            long id,
+            Kind kind,
+            String reference,
+            State state,
+            @Nullable Money amount,
+            long countedMinor,
+            @Nullable String operationKey,
+            Outflow.Source source,
+            ReportedRefund.@Nullable Status proven,
+            boolean inDoubt,
+            @Nullable Instant since) {}
+
+    private final Money captured;
+    private final @Nullable Instant firstRefusedAt;
+    private final Map<Long, Refund> refunds = new LinkedHashMap<>();
+    private final List<Outflow> outflows;
+    private final List<Answer> answers;
+    private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
+
+    /**
+     * Each list has the oldest first.
+     *
+     * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
+     */
+    public PaymentBooks(
+            Money captured,
+            @Nullable Instant firstRefusedAt,
+            List<Refund> refunds,
+            List<Outflow> outflows,
+            List<Answer> answers) {
+        this.captured = captured;
+        this.firstRefusedAt = firstRefusedAt;
+        this.outflows = List.copyOf(outflows);
+        this.answers = List.copyOf(answers);
+        refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
+        for (Outflow outflow : outflows) {
+            if (outflow.counts() && outflow.pays() != null) {
+                countingByRefund
+                        .computeIfAbsent(outflow.pays(), id -> new ArrayList<>())
+                        .add(outflow);
+            }
+        }
+    }
+
+    public List<Outflow> outflows() {
+        return outflows;
+    }
+
+    /** The payment's refund with this row id, which must exist. */
+    public Refund refund(long id) {
+        return Objects.requireNonNull(find(id), "the refund is not of this payment");
+    }
+
+    @Nullable
+    Refund find(long id) {
+        return refunds.get(id);
+    }
+
+    /** The outflows that pay this refund and count. */
+    public List<Outflow> paying(Refund refund) {
+        return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
+    }
+
+    /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
+    public long counted(Outflow outflow) {
+        if (hasKnownAmount(outflow)) {
+            return Objects.requireNonNull(outflow.amount()).minor();
+        }
+        Refund refund = refunds.get(outflow.pays());
+        return refund == null ? captured.minor() : refund.amountMinor();
+    }
+
+    boolean hasKnownAmount(Outflow outflow) {
+        return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
+    }
+
+    /** Whether it is the only outflow of its refund, and nobody has a reason to pay that debt again. */
+    private boolean isPlain(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && refund.explains(outflow, counted(outflow))
+                && (refund.booking() == null || (isBooked(outflow) && !outflow.isPending()))
+                && !mayReplaceAnother(refund)
+                && paying(refund).size() == 1;
+    }
+
+    /** Whether an operator may have asked for the debt of an unpaid request, before or after that one, for which the caller may ask again too. */
+    boolean mayReplaceAnother(Refund refund) {
+        return refund.byOperator()
+                && (firstRefusedAt != null
+                        || refunds.values().stream()
+                                .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
+    }
+
+    /** Whether any request for the payment is unpaid, so that somebody may pay its debt in another way. */
+    boolean hasUnpaidRequest() {
+        return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeAskedAgain);
+    }
+
+    /** Whether the refund may be the retry of an earlier request. */
+    boolean followsUnpaidRequest(Refund refund) {
+        return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
+                || refunds.values().stream().anyMatch(first -> first.id() < refund.id() && first.mayBeAskedAgain());
+    }
+
+    private boolean isByOperator(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null && refund.byOperator();
+    }
+
+    /** Whether one of our refunds accounts for it, so that callers need not hear of it by itself. */
+    public boolean isAccountedFor(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && outflow.kind() == Kind.REFUND
+                && (!outflow.counts() || !refund.state().isClosed() || isBooked(outflow));
+    }
+
+    boolean isBooked(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return refund != null
+                && refund.booking() != null
+                && outflow.kind() == Kind.REFUND
+                && refund.booking().providerRefundId().equals(outflow.reference());
+    }
+
+    public Entry entry(Outflow outflow) {
+        Refund refund = refunds.get(outflow.pays());
+        return new Entry(
+                outflow.id(),
+                outflow.kind(),
+                outflow.reference(),
+                outflow.state(),
+                outflow.amount(),
+                outflow.counts() ? counted(outflow) : 0,
+                refund == null ? null : refund.operationKey(),
+                outflow.source(),
+                outflow.status().proven(),
+                outflow.status().isInDoubt(),
+                outflow.countedAt());
+    }
+
+    /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */
+    public Sums sums() {
+        long reserved = open().mapToLong(Refund::amountMinor).sum();
+        long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
+        long taken = taken(Outflow::counts);
+        long irregular = open().filter(Refund::byOperator).count()
+                + refunds.values().stream().filter(Refund::paidAnotherWay).count()
+                + outflows.stream()
+                        .filter(outflow -> outflow.isDismissedAgainstProof() || outflow.isDismissedButInDoubt())
+                        .count()
+                + outflows.stream()
+                        .filter(outflow -> outflow.counts()
+                                && (!isPlain(outflow)
+                                        || isByOperator(outflow)
+                                        || outflow.status().isInDoubt()
+                                        || (outflow.isConfirmed()
+                                                && outflow.status().proven() == null)))
+                        .count();
+        return new Sums(
+                reserved, refunded, taken - reserved - refunded, taken - taken(Outflow::isConfirmed), (int) irregular);
+    }
+
+    private long taken(Predicate<Outflow> which) {
+        return sum(which) + open().mapToLong(refund -> uncovered(refund, which)).sum();
+    }
+
+    private long uncovered(Refund refund, Predicate<Outflow> which) {
+        return Math.max(
+                0,
+                refund.amountMinor()
+                        - paying(refund).stream()
+                                .filter(which)
+                                .mapToLong(this::counted)
+                                .reduce(0, PaymentBooks::plus));
+    }
+
+    /** What the provider has proven as refunded. Hints, refunds in doubt, open sends and operators' bookings are left out: a false one would hide another. */
+    public long refundedAtProvider() {
+        return sum(outflow -> outflow.kind() == Kind.REFUND
+                && outflow.isConfirmed()
+                && outflow.status().proven() != null
+                && !outflow.status().isInDoubt());
+    }
+
+    /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
+    public boolean expectsAChange() {
+        return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
+                || open().findAny().isPresent();
+    }
+
+    /** The part of a provider's refunded total that no outflow and no open send explains. */
+    public long unexplained(long totalMinor) {
+        long sends = open().filter(Refund::sent)
+                .mapToLong(refund -> uncovered(refund, Outflow::counts))
+                .sum();
+        return Math.max(0, totalMinor - sends - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
+    }
+
+    /**
+     * The outflows that must be confirmed or refuted before more money leaves. That includes a total that counts as nothing,
+     * because the sends that seem to explain it may not have been carried out. It also includes a succeeded refund that may
+     * have come back, because a new refund may be meant to replace it.
+     */
+    public List<Outflow> awaited() {
+        return Stream.concat(
+                        outflows.stream()
+                                .filter(outflow -> outflow.isDismissedButInDoubt()
+                                        || (isBooked(outflow) && outflow.mayHaveComeBack())),
+                        irregular().filter(outflow -> !outflow.isConfirmed()))
+                .toList();
+    }
+
+    /** The other money that may have paid this refund's debt, or may be about to. */
+    public Suspects suspects(Refund refund) {
+        List<Answer> owed = answers.stream()
+                .filter(answer -> answer.refundId() == refund.id() && !answer.paid())
+                .toList();
+        return new Suspects(this, List.copyOf(refunds.values()), refund, owed, firstRefusedAt);
+    }
+
+    /** All that a person must decide, except refunds in review. */
+    public List<Case> cases() {
+        return caseRules().cases();
+    }
+
+    /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
+    public @Nullable CaseReason difference(Refund refund) {
+        return caseRules().difference(refund);
+    }
+
+    /** By how much the caller has heard more than the refund's confirmed outflows have paid, with the confirmed {@code others}; at least 0. */
+    public long shortfall(Refund refund, List<Outflow> others) {
+        return caseRules().shortfall(refund, others);
+    }
+
+    private CaseRules caseRules() {
+        return new CaseRules(this, captured, List.copyOf(refunds.values()), answers);
+    }
+
+    /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */
+    Stream<Outflow> unusual() {
+        return outflows.stream()
+                .filter(outflow ->
+                        outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
+    }
+
+    /** The outflows that count and are not plain. */
+    public Stream<Outflow> irregular() {
+        return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
+    }
+
+    private Stream<Refund> open() {
+        return refunds.values().stream().filter(refund -> !refund.state().isClosed());
+    }
+
+    long sum(Predicate<Outflow> which) {
+        return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, PaymentBooks::plus);
+    }
+
+    private static long plus(long sum, long minor) {
+        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR); // Thousands of false lines must not overflow it.
+    }
+}

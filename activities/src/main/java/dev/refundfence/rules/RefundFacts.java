@@ -1,0 +1,205 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Attempt;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The history of a refund, as {@link RefundPolicy} needs it. All times are database time.
+ *
+ * @param action what the current claim is for
+ * @param firstSentAt when the first send began; null if none has
+ * @param calls all claims, oldest first; the last is the current one, with its call's outcome already recorded
+ * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never
+ */
+public record RefundFacts(
+        NextAction action,
+        @Nullable Instant firstSentAt,
+        List<Call> calls,
+        @Nullable Instant pauseChangedAt) {
+
+    /** Takes a copy. */
+    public RefundFacts {
+        calls = List.copyOf(calls);
+    }
+
+    /** The sends that may have reached the provider, oldest first. */
+    public List<Call> openSends() {
+        return calls.stream().filter(Call::isOpenSend).toList();
+    }
+
+    /** When the latest send began, whatever its outcome; empty if none has. */
+    public Optional<Instant> lastSendBegunAt() {
+        return begunSends().map(Call::begun).max(Comparator.naturalOrder());
+    }
+
+    /** When the latest send began that has got no answer; empty if there is none. */
+    public Optional<Instant> lastUnansweredSendAt() {
+        return openSends().stream()
+                .filter(send -> send.outcome() == null || send.outcome().equals(new ProviderOutcome.Unknown("").word()))
+                .map(Call::begun)
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Whether a look-up began at this time or later. */
+    public boolean isLookedUpSince(Instant time) {
+        return calls.stream()
+                .anyMatch(call -> call.kind() == NextAction.RECONCILE
+                        && call.calledAt() != null
+                        && !call.begun().isBefore(time));
+    }
+
+    /** Whether a look-up that began at this time or later has got an answer. */
+    public boolean isAnsweredSince(Instant time) {
+        return calls.stream()
+                .filter(call ->
+                        call.kind() == NextAction.RECONCILE && !call.begun().isBefore(time))
+                .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
+    }
+
+    /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
+    public boolean isFailureReportedAfter(Instant time) {
+        return !calls.isEmpty() && calls.getLast().isFailureBegunAfter(time);
+    }
+
+    /** Whether the provider declined any send of this refund. */
+    public boolean hasDeclinedSend() {
+        return begunSends().anyMatch(Call::isDeclined);
+    }
+
+    /** Whether there are open sends and all were declined, so that no money moved or will move. */
+    public boolean everySendWasDeclined() {
+        return hasDeclinedSend() && openSends().stream().allMatch(Call::isDeclined);
+    }
+
+    /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/fencing-guards.md). */
+    public boolean hasSendInDoubt(ProviderContract contract) {
+        return openSends().stream()
+                .anyMatch(send -> !send.isDeclined() || contract.key().resend().storesRefusals());
+    }
+
+    /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
+    public boolean isKeyTooOld(ProviderContract contract, Instant now) {
+        return hasSendInDoubt(contract)
+                && firstSentAt != null
+                && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
+    }
+
+    /** How many claims were for look-ups. */
+    public int lookUps() {
+        return (int) calls.stream()
+                .filter(call -> call.kind() == NextAction.RECONCILE)
+                .count();
+    }
+
+    /** When the first look-up was claimed; empty if none was. */
+    public Optional<Instant> firstLookUpAt() {
+        return sinceFirstLookUp().findFirst().map(Call::claimedAt);
+    }
+
+    /** How many claims after the first look-up were for sends. */
+    public int sendsSinceFirstLookUp() {
+        return (int) sinceFirstLookUp()
+                .filter(call -> call.kind() == NextAction.SEND)
+                .count();
+    }
+
+    /** The latest consecutive claims that did not reach the provider, oldest first. */
+    public List<Call> trailingUnsent() {
+        return trailing(Call::isUnsent);
+    }
+
+    /** The latest consecutive look-ups that returned no refund, oldest first. */
+    public List<Call> trailingInconclusive() {
+        return trailing(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
+    }
+
+    /** The time of the first send, or of the first claim if no send has begun. */
+    public Optional<Instant> underWaySince() {
+        return Optional.ofNullable(firstSentAt)
+                .or(() -> calls.stream().findFirst().map(Call::claimedAt));
+    }
+
+    private Stream<Call> sinceFirstLookUp() {
+        return calls.stream().dropWhile(call -> call.kind() != NextAction.RECONCILE);
+    }
+
+    private Stream<Call> begunSends() {
+        return calls.stream().filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null);
+    }
+
+    private List<Call> trailing(Predicate<Call> of) {
+        int from = calls.size();
+        while (from > 0 && of.test(calls.get(from - 1))) {
+            from--;
+        }
+        return calls.subList(from, calls.size());
+    }
+
+    /**
+     * One claim and its call.
+     *
+     * @param kind a send or a look-up
+     * @param calledAt when its call began; null if it did not
+     * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
+     */
+    public record Call(
+            Attempt attempt,
+            NextAction kind,
+            Instant claimedAt,
+            @Nullable Instant calledAt,
+            @Nullable String outcome) {
+
+        private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
+        private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
+        private static final String FAILED = new ProviderOutcome.Failed("", "").word();
+        private static final String DECLINED = new ProviderOutcome.Declined("").word();
+        private static final Set<String> INCONCLUSIVE =
+                Set.of(new ProviderOutcome.Unknown("").word(), NOT_FOUND, NOT_SENT);
+
+        /** Whether this is a send that may have reached the provider. */
+        public boolean isOpenSend() {
+            return kind == NextAction.SEND && !isUnsent();
+        }
+
+        /** Whether this claim certainly did not reach the provider: no call began, or its outcome is {@code not_sent}. */
+        public boolean isUnsent() {
+            return calledAt == null || NOT_SENT.equals(outcome);
+        }
+
+        /** Whether the provider declined this call. */
+        public boolean isDeclined() {
+            return DECLINED.equals(outcome);
+        }
+
+        /** Whether this is a look-up that began after {@code time} and found nothing. */
+        boolean isNotFoundBegunAfter(Instant time) {
+            return kind == NextAction.RECONCILE
+                    && NOT_FOUND.equals(outcome)
+                    && calledAt != null
+                    && calledAt.isAfter(time);
+        }
+
+        private boolean isFailureBegunAfter(Instant time) {
+            return kind == NextAction.RECONCILE && FAILED.equals(outcome) && calledAt != null && calledAt.isAfter(time);
+        }
+
+        private boolean isInconclusive() {
+            return outcome == null || INCONCLUSIVE.contains(outcome);
+        }
+
+        /** When the call began, or else when it was claimed. */
+        Instant begun() {
+            return calledAt == null ? claimedAt : calledAt;
+        }
+    }
+}

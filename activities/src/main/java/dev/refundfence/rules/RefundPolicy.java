@@ -1,0 +1,370 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.Decision.Complete;
+import dev.refundfence.rules.Decision.Fail;
+import dev.refundfence.rules.Decision.Reschedule;
+import dev.refundfence.rules.Decision.Review;
+import dev.refundfence.rules.Decision.Why;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the transaction
+ * that writes its decision. A case that it cannot decide goes to review, never to {@code fail} or another send.
+ *
+ * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since
+ * the first send: one day for the shipped providers. {@code docs/refund-policy.md} lists every rule.
+ */
+public final class RefundPolicy {
+
+    private final RefundFacts facts;
+    private final ProviderContract contract;
+    private final Instant now;
+    private final AbsenceCheck absence;
+
+    private RefundPolicy(RefundFacts facts, ProviderContract contract, Instant now) {
+        this.facts = facts;
+        this.contract = contract;
+        this.now = now;
+        this.absence = new AbsenceCheck(facts, contract.lookup());
+    }
+
+    /**
+     * Decides on {@code outcome}. Never throws.
+     *
+     * @param facts the refund's history, including the current claim
+     * @param outcome the combined result of all evidence
+     * @param now database time
+     */
+    public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
+        return new RefundPolicy(facts, contract, now).decideOn(outcome);
+    }
+
+    private Decision decideOn(ProviderOutcome outcome) {
+        return switch (outcome) {
+            // A matching success is final, even if other sends are open.
+            case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
+            case Pending pending -> onPending(pending);
+            case Failed failed -> onFailed(failed);
+            case Declined declined -> onDeclined(declined);
+            case NotSent notSent -> onNotSent(notSent);
+            case Unknown unknown -> onUnknown(unknown);
+            case NotFound notFound -> onNotFound(notFound);
+            // Booking the wrong candidate could pay this refund twice or not at all.
+            case Ambiguous ambiguous ->
+                review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
+            // Money moved or will move, but not as ordered: an operator must decide what to book.
+            case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as ordered: " + mismatch.what());
+        };
+    }
+
+    private Decision onPending(Pending pending) {
+        String text = "pending at the provider: " + pending.reason();
+        Why why = new Why(text, pending.providerRefundId());
+        // A pending refund has its own time limit, counted from the first send.
+        if (hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+            return new Review(ReviewReason.PENDING_TOO_LONG, why);
+        }
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollAfter(facts.lookUps()), why);
+    }
+
+    private Decision onFailed(Failed failed) {
+        // With one open send, that send failed. With several, a provider that executes failed refunds again may still
+        // pay when another arrives, so wait until none can arrive any more.
+        boolean another = facts.openSends().size() > 1;
+        if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
+            return new Fail(failed.code());
+        }
+        String text = "failed (" + failed.code() + "), but another send may have arrived since";
+        if (isUnknownForTooLong()) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
+        return reconcile(Backoff.longer(remainingInFlight(), lookUpBackoff()), text);
+    }
+
+    private Decision onDeclined(Declined declined) {
+        // A refusal applies to one request. It applies to the whole refund if no other request can have been executed,
+        // or if the provider stores refusals: it would then have replayed an earlier request's reply instead.
+        String text = "declined (" + declined.code() + ")";
+        if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
+            return new Fail(declined.code());
+        }
+        if (!facts.everySendWasDeclined()) {
+            return onDeclinedAfterUnknown(text);
+        }
+        ReviewReason temporary = declined.temporaryReason();
+        if (temporary == null) {
+            return new Fail(declined.code());
+        }
+        // An operator requested this send, and the provider replayed its old refusal without evaluating it.
+        if (declined.replayed()
+                && facts.action() == NextAction.SEND
+                && !hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+            return new Reschedule(
+                    NextAction.SEND,
+                    Backoff.asLongAgain(sinceFirstSend()),
+                    Why.because(text + "; sent again until the provider has forgotten its old answer"));
+        }
+        return review(temporary, text + "; nothing moved; resolve with send_again when the cause is fixed");
+    }
+
+    private Decision onDeclinedAfterUnknown(String refusal) {
+        String text = refusal + ", but another send may have been carried out";
+        // Count from the send that is in doubt: an earlier refusal may be days old.
+        Optional<Instant> since = facts.openSends().stream()
+                .filter(send -> !send.isDeclined())
+                .findFirst()
+                .map(RefundFacts.Call::begun)
+                .or(facts::underWaySince);
+        // After a refusal the key must not be sent again, so a confirmed not-found leads to review and never to a
+        // resend.
+        if (absence.isConfirmed() || hasExpired(contract.timeLimits().unknownFor(), since)) {
+            return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
+        }
+        Duration wait = switch (facts.action()) {
+            case SEND -> contract.lookup().visibilityDelay();
+            case RECONCILE -> Backoff.longer(absence.untilNext(now), lookUpBackoff());
+        };
+        return reconcile(wait, text);
+    }
+
+    private Decision onNotSent(NotSent notSent) {
+        Why why = Why.because("not sent: " + notSent.why());
+        StopReason reason = notSent.reason();
+        return switch (reason.effect()) {
+            case REVIEW -> new Review(reason.reviewReason(), why);
+            case REVIEW_UNLESS_IN_DOUBT ->
+                hasSendInDoubt() ? tryLater(notSent, why) : new Review(reason.reviewReason(), why);
+            case FAIL -> hasSendInDoubt() ? tryLater(notSent, why) : new Fail(reason.word());
+            case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
+            case WAIT -> tryLater(notSent, why);
+        };
+    }
+
+    private Decision tryLater(NotSent notSent, Why why) {
+        // Count from the first claim of this outage, so that an outage that starts late gets the whole time limit.
+        Optional<Instant> since = facts.trailingUnsent().stream().findFirst().map(RefundFacts.Call::claimedAt);
+        if (hasExpired(contract.timeLimits().unknownFor(), since.map(this::restartedByPause))) {
+            // This call was not sent, but an earlier send may have been executed.
+            return new Review(
+                    hasSendInDoubt()
+                            ? ReviewReason.OUTCOME_UNKNOWN
+                            : notSent.reason().reviewReason(),
+                    why);
+        }
+        Duration wait = Backoff.after(facts.trailingUnsent().size(), notSent.retryAfter());
+        return new Reschedule(sameAction(), wait, why);
+    }
+
+    /** Restarts a time limit at the latest pause or resume, because nothing is sent during a pause. */
+    private Instant restartedByPause(Instant since) {
+        Instant changed = facts.pauseChangedAt();
+        return changed != null && changed.isAfter(since) ? changed : since;
+    }
+
+    private boolean hasSendInDoubt() {
+        return !facts.openSends().isEmpty() && !facts.everySendWasDeclined();
+    }
+
+    private NextAction sameAction() {
+        // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
+        boolean maySend = facts.openSends().isEmpty()
+                || isResendAllowedNow()
+                || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
+        return maySend ? facts.action() : NextAction.RECONCILE;
+    }
+
+    private Decision onUnknown(Unknown unknown) {
+        return switch (facts.action()) {
+            // A look-up before the visibility delay finds nothing even if the money moved.
+            case SEND -> reconcile(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
+            case RECONCILE -> onInconclusiveLookUp("the look-up did not tell: " + unknown.why());
+        };
+    }
+
+    private Decision onInconclusiveLookUp(String text) {
+        if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
+            // No send is open, and the provider has no look-up that could confirm it.
+            return sendNow();
+        }
+        if (facts.hasDeclinedSend()) {
+            // An earlier refusal still applies until a look-up finds the refund.
+            return onDeclinedAfterUnknown(text);
+        }
+        if (isUnknownForTooLong()) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
+        return reconcile(lookUpBackoff(), text);
+    }
+
+    private Decision onNotFound(NotFound notFound) {
+        String text = "the provider knows nothing of it (" + notFound.how() + ")";
+        if (facts.openSends().isEmpty()) {
+            return sendNow();
+        }
+        if (!contract.lookup().findsWithoutId()) {
+            // Without a look-up that can find this refund, a not-found means nothing.
+            return onInconclusiveLookUp(text);
+        }
+        if (facts.hasDeclinedSend()) {
+            return onDeclinedAfterUnknown("declined");
+        }
+        if (!absence.isConfirmed()) {
+            // The refund may not be visible yet, and a resend now could pay twice.
+            return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
+        }
+        // Absence is confirmed, but only the provider's guarantee about the key makes a resend safe.
+        return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+    }
+
+    /** For a refund without an open send. The current fence keeps older claims from beginning one. */
+    private Decision sendNow() {
+        String text = "no send can have reached the provider";
+        // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
+        // backoff and a time limit, or it would loop unnoticed.
+        if (hasExpired(contract.timeLimits().unknownFor(), facts.firstLookUpAt().map(this::restartedByPause))) {
+            return review(ReviewReason.PROVIDER_UNREACHABLE, text + "; sent again and again in vain");
+        }
+        int failedSends = facts.sendsSinceFirstLookUp();
+        Duration wait = failedSends == 0 ? Duration.ZERO : Backoff.after(failedSends);
+        return new Reschedule(NextAction.SEND, wait, Why.because(text));
+    }
+
+    /** For a refund that was sent and then confirmed absent. */
+    private Decision resend(String text) {
+        // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after unknownFor is the
+        // last.
+        boolean wasLast = facts.lastSendBegunAt()
+                .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
+                .isPresent();
+        if (wasLast) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text + "; sent again and again in vain");
+        }
+        // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
+        // reply.
+        Duration wait = facts.openSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
+        // If begin-call would refuse the resend as too late, go to review now.
+        return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
+                ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
+                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+    }
+
+    /** Whether the contract allows a resend now. Begin-call checks the key's age again. */
+    private boolean isResendAllowedNow() {
+        return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
+    }
+
+    private Duration sinceFirstSend() {
+        Instant first = facts.firstSentAt();
+        return first == null ? Duration.ZERO : Duration.between(first, now);
+    }
+
+    /**
+     * Whether the failure was reported after every send's time in flight. An earlier report may be outdated by a send that
+     * arrived later and paid (docs/fencing-guards.md, failed-looks-again).
+     */
+    private boolean isFailureFinal() {
+        Duration maxInFlight = contract.timeLimits().maxInFlight();
+        return facts.lastSendBegunAt()
+                .filter(begun -> facts.isFailureReportedAfter(begun.plus(maxInFlight)))
+                .isPresent();
+    }
+
+    /** Negative once no send is in flight. At exactly zero the request may still execute. */
+    private Duration remainingInFlight() {
+        Duration maxInFlight = contract.timeLimits().maxInFlight();
+        return facts.lastSendBegunAt()
+                .map(begun -> Duration.between(now, begun.plus(maxInFlight)))
+                .orElse(Duration.ofNanos(-1));
+    }
+
+    private boolean isUnknownForTooLong() {
+        return hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince());
+    }
+
+    private boolean hasExpired(Duration limit, Optional<Instant> since) {
+        return hasExpired(limit, since, now);
+    }
+
+    /** A limit counts as expired at its exact end. */
+    private static boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
+        return since.filter(start -> Duration.between(start, at).compareTo(limit) >= 0)
+                .isPresent();
+    }
+
+    private Duration lookUpBackoff() {
+        return Backoff.after(facts.trailingInconclusive().size());
+    }
+
+    private static Decision reconcile(Duration wait, String text) {
+        return new Reschedule(NextAction.RECONCILE, wait, Why.because(text));
+    }
+
+    private static Decision review(ReviewReason reason, String text) {
+        return new Review(reason, Why.because(text));
+    }
+
+    /**
+     * Evaluates the look-ups that found nothing. Only those begun after the latest send's visibility delay count, so every send
+     * restarts the count and the span.
+     */
+    private static final class AbsenceCheck {
+
+        private final LookupPromise promise;
+        private final Instant visibleFrom;
+        private final List<Instant> counted;
+
+        AbsenceCheck(RefundFacts facts, LookupPromise promise) {
+            this.promise = promise;
+            this.visibleFrom = facts.lastSendBegunAt().orElse(Instant.EPOCH).plus(promise.visibilityDelay());
+            this.counted = facts.calls().stream()
+                    .filter(call -> call.isNotFoundBegunAfter(visibleFrom))
+                    .map(RefundFacts.Call::begun)
+                    .sorted()
+                    .toList();
+        }
+
+        /** Whether there are enough not-founds, spread as widely as the contract requires. */
+        boolean isConfirmed() {
+            return promise.findsWithoutId()
+                    && counted.size() >= promise.notFoundTimes()
+                    && spread().compareTo(promise.notFoundSpan()) >= 0;
+        }
+
+        /** The wait until the next look-up: not before the send can be visible, and with the remaining look-ups spread over the span. */
+        Duration untilNext(Instant now) {
+            Duration invisible = Duration.between(now, visibleFrom);
+            return Backoff.longer(Backoff.FIRST, Backoff.longer(invisible, spacing()));
+        }
+
+        private Duration spacing() {
+            if (counted.isEmpty()) {
+                // The next look-up starts the span.
+                return Duration.ZERO;
+            }
+            int missing = Math.max(1, promise.notFoundTimes() - counted.size());
+            return promise.notFoundSpan().minus(spread()).dividedBy(missing);
+        }
+
+        private Duration spread() {
+            return counted.isEmpty() ? Duration.ZERO : Duration.between(counted.getFirst(), counted.getLast());
+        }
+    }
+}

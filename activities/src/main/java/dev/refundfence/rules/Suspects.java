@@ -1,0 +1,156 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.PaymentBooks.Answer;
+import dev.refundfence.rules.PaymentBooks.Refund;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/outflows.md). Pure and immutable. */
+public final class Suspects {
+
+    private final PaymentBooks books;
+    private final List<Refund> refunds;
+    private final Refund refund;
+    private final List<Answer> owed;
+    private final @Nullable Instant firstRefusedAt;
+
+    /** {@code owed}: this refund's answers "both are owed". */
+    Suspects(
+            PaymentBooks books,
+            List<Refund> refunds,
+            Refund refund,
+            List<Answer> owed,
+            @Nullable Instant firstRefusedAt) {
+        this.books = books;
+        this.refunds = refunds;
+        this.refund = refund;
+        this.owed = owed;
+        this.firstRefusedAt = firstRefusedAt;
+    }
+
+    /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
+    public List<Outflow> ofSend() {
+        // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
+        boolean mayBeRepeated = refunds.stream().anyMatch(Refund::endedUnpaid);
+        // A refusal at acceptance is often caused by money that was known by then.
+        Instant firstAsked = firstAsked();
+        // The amount of a dispute is the bank's: it can be converted, or returned in part.
+        return ofTransfer().stream()
+                .filter(outflow -> mayBeRepeated
+                        || outflow.kind() == Outflow.Kind.DISPUTE
+                        || (books.isBooked(outflow) && outflow.isPending())
+                        || books.counted(outflow) == refund.amountMinor()
+                        || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
+                        || !outflow.learntAt().isBefore(firstAsked))
+                .toList();
+    }
+
+    /** When this refund's debt may first have been asked for. */
+    Instant firstAsked() {
+        return Stream.concat(
+                        Stream.ofNullable(firstRefusedAt),
+                        refunds.stream()
+                                .filter(other -> other.mayBeAskedAgain() || other.refused())
+                                .map(Refund::acceptedAt))
+                .reduce(refund.acceptedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    /** The outflows that may have paid the debt of a refund that the provider has not paid. */
+    public List<Outflow> ofTransfer() {
+        Stream<Outflow> dismissed = books.outflows().stream()
+                .filter(outflow -> outflow.isDismissedAgainstProof() && !Objects.equals(outflow.pays(), refund.id()));
+        return Stream.concat(dismissed, books.irregular().filter(Outflow::isConfirmed))
+                .filter(outflow -> owed.stream().noneMatch(answer -> answer.knew(outflow)))
+                .toList();
+    }
+
+    /** Whether a dispute was lost after the refund was accepted. */
+    public boolean hasLostDispute() {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
+                        && outflow.isConfirmed()
+                        && !outflow.isPending()
+                        && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
+    }
+
+    /** The suspects that do not count, because operators have dismissed them against the provider's last proof. */
+    public List<Outflow> dismissed() {
+        return ofTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
+    }
+
+    /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */
+    public List<Refund> laterRefunds() {
+        return refunds.stream()
+                .filter(refund::mayBeRepeatedBy)
+                .filter(other -> !other.state().isClosed() || other.isToldPaid())
+                .filter(other -> !isAlsoOwed(other))
+                .toList();
+    }
+
+    /** The outflows of which operators may say that they have paid this refund's debt. */
+    public List<Outflow> mayHavePaid() {
+        return Stream.concat(
+                        ofTransfer().stream(), laterRefunds().stream().flatMap(later -> books.paying(later).stream()))
+                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The open refunds that operators may have asked for in place of a failed one, and that have no outflow yet. This refund may be the
+     * caller's own second request for that debt, so it waits for them. Of two such refunds the earlier goes first.
+     */
+    public List<Refund> openReplacements() {
+        // Begin-call locks no payment, so it can see a success before its outflow.
+        return refunds.stream()
+                .filter(other -> !other.state().isClosed() || other.state() == RefundState.SUCCEEDED)
+                .filter(other -> other.id() != refund.id()
+                        && books.mayReplaceAnother(other)
+                        && books.paying(other).isEmpty())
+                .filter(other -> other.id() < refund.id() || !books.mayReplaceAnother(refund))
+                .filter(other -> !isAlsoOwed(other))
+                .toList();
+    }
+
+    /** Those of {@link #laterRefunds} that stop this one's send, because its asker or approver may not have known of them. */
+    public List<Refund> overlooked() {
+        return laterRefunds().stream().filter(this::stopsSend).toList();
+    }
+
+    private boolean stopsSend(Refund other) {
+        boolean mayBePaid =
+                other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
+        if (!refund.byOperator()) {
+            // The caller cannot have known of a refund that had not succeeded when it asked.
+            return other.byOperator()
+                    && mayBePaid
+                    && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
+        }
+        if (other.id() < refund.id()) {
+            return mayBePaid
+                    && !books.mayReplaceAnother(other)
+                    && (refund.newestShown() == null || books.followsUnpaidRequest(other));
+        }
+        // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
+        // one.
+        boolean yields = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
+        Long shown = refund.newestShown();
+        return shown != null && shown < other.id() && (mayBePaid || !yields);
+    }
+
+    /** Whether it is still open, or succeeded only after this refund was accepted. */
+    private boolean wasUnderWay(Refund other) {
+        PaymentBooks.Booking booking = other.booking();
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(refund.acceptedAt()));
+    }
+
+    private boolean isAlsoOwed(Refund other) {
+        return owed.stream().anyMatch(answer -> answer.names(other));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.refundfence.contracts;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.RefundFacts.Call;
+import dev.refundfence.store.evidence.Observation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the call history of one refund. */
+final class History {
+
+    private final List<Call> calls = new ArrayList<>();
+
+    /** A claim whose call began at once. {@code outcome}: null if no result was stored. */
+    void called(NextAction kind, Instant at, @Nullable String outcome) {
+        calls.add(new Call(next(), kind, at, at, outcome));
+    }
+
+    /** A claim whose call was never begun. */
+    void claimed(NextAction kind, Instant at) {
+        calls.add(new Call(next(), kind, at, null, null));
+    }
+
+    /** An observation with only the fields that the rules read. */
+    static Observation observation(ProviderOutcome outcome, boolean verified, Instant at) {
+        return new Observation(0, "lookup", null, outcome, verified, at);
+    }
+
+    List<Call> calls() {
+        return List.copyOf(calls);
+    }
+
+    RefundFacts facts() {
+        Instant firstSentAt = calls.stream()
+                .filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null)
+                .map(Call::calledAt)
+                .findFirst()
+                .orElse(null);
+        return new RefundFacts(calls.getLast().kind(), firstSentAt, calls, null);
+    }
+
+    private Attempt next() {
+        return new Attempt(calls.size() + 1L);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.refundfence.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.RefundTransitions.Booking;
+import dev.refundfence.rules.RefundTransitions.Row;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RefundTransitionsTest {
+
+    static List<Row> rows() {
+        return RefundTransitions.rows();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void every_row_leads_where_it_says(Row row) {
+        assertThat(RefundTransitions.of(row.from(), row.cause())).isEqualTo(row);
+    }
+
+    @ParameterizedTest
+    @EnumSource(RefundState.class)
+    void whatever_has_no_row_is_refused_by_state_and_cause(RefundState from) {
+        for (Cause cause : Cause.values()) {
+            if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
+                assertThatThrownBy(() -> RefundTransitions.of(from, cause))
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessage("no transition from " + from.word() + " by " + cause.word());
+            }
+        }
+    }
+
+    @Test
+    void a_refund_that_was_not_stored_can_only_be_accepted_or_refused() {
+        assertThatThrownBy(() -> RefundTransitions.of(null, Cause.COMPLETED))
+                .hasMessage("no transition from nothing by completed");
+    }
+
+    @Test
+    void two_rows_for_the_same_state_and_cause_are_refused() {
+        Row one = new Row(RefundState.READY, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
+        Row other = new Row(RefundState.READY, Cause.CLAIMED, RefundState.FAILED, Booking.NONE, null);
+
+        assertThatThrownBy(() -> RefundTransitions.tabulate(List.of(one, other)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("two transitions for");
+    }
+
+    @Test
+    void the_table_is_immutable() {
+        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, Booking.NONE, null);
+
+        assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    @Test
+    void a_closed_refund_never_opens_again_and_changes_only_by_a_return_or_an_operator() {
+        assertThat(rows())
+                .filteredOn(row -> row.from() != null && row.from().isClosed())
+                .allMatch(row -> row.to().isClosed() && row.money() == Booking.RECOUNT)
+                .extracting(Row::cause)
+                .containsOnly(
+                        Cause.RETURNED,
+                        Cause.CONFIRM_SUCCEEDED,
+                        Cause.CONFIRM_NOTHING_MOVED,
+                        Cause.PAID_ANOTHER_WAY,
+                        Cause.ALREADY_PAID);
+    }
+
+    @Test
+    void every_cause_has_its_row() {
+        assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(Cause.values()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void the_money_moves_from_where_the_old_state_keeps_it_to_where_the_new_one_does(Row row) {
+        String from = keptAs(row.from());
+        assertThat(from + " to " + keptAs(row.to()))
+                .isEqualTo(
+                        switch (row.money()) {
+                            case NONE -> from + " to " + from;
+                            case RESERVE -> "free to reserved";
+                            case BOOK -> "reserved to refunded";
+
+                            case RELEASE -> "reserved to free";
+                            case RECOUNT -> from + (row.to() == RefundState.SUCCEEDED ? " to refunded" : " to free");
+                        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void acceptance_review_and_every_end_have_an_event(Row row) {
+        boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
+        String ofState = told ? "refund." + row.to().word() : null;
+        String expected = switch (row.cause()) {
+            case ACCEPTED -> "refund.accepted";
+            case PAID_ANOTHER_WAY, ALREADY_PAID -> "refund.paid_another_way";
+            default -> ofState;
+        };
+
+        assertThat(row.event()).isEqualTo(expected);
+    }
+
+    private static String keptAs(RefundState state) {
+        if (state == RefundState.SUCCEEDED) {
+            return "refunded";
+        }
+        return state == null || state.isClosed() ? "free" : "reserved";
+    }
+}

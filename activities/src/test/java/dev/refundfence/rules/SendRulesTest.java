@@ -1,0 +1,175 @@
+package dev.refundfence.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.BeginAnswer.Refused;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A refund of 30, and what is known when it is about to be sent. "Before" and "after" refer to its acceptance. */
+class SendRulesTest {
+    private static final long REFUND = 1;
+    private static final long OTHER = 2;
+    private static final Instant ACCEPTED = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Instant BEFORE = ACCEPTED.minusSeconds(60);
+    private static final Instant AFTER = ACCEPTED.plusSeconds(60);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nothing                                 |                     |
+            paused, new server                      | PAUSED              |
+            paused, disputed                        | PAUSED              | DISPUTED
+            new server, lost after                  | DATABASE_CHANGED    |
+            lost after, unapproved, disputed        | DISPUTE_LOST        |
+            lost before                             | REFUNDED_OUTSIDE    |
+            unapproved, disputed                    | NOT_APPROVED        | APPROVAL
+            disputed, transfer                      | DISPUTED            | DISPUTED
+            transfer, exceeded                      | TRANSFER_UNAPPROVED |
+            exceeded, hint of 5 before              | OUTSIDE_REPORTED    |
+            exceeded, 30 before                     | EXCEEDS_REFUNDABLE  |
+            exceeded, 30 before, both owed          | EXCEEDS_REFUNDABLE  |
+            hint of 5 before                        | OUTSIDE_REPORTED    |
+            hint of 5 after, 30 before              | OUTSIDE_REPORTED    |
+            5 before                                |                     |
+            5 before, another ended unpaid          | REFUNDED_OUTSIDE    |
+            5 after                                 | REFUNDED_OUTSIDE    |
+            30 before, old key                      | REFUNDED_OUTSIDE    |
+            30 before, both owed                    |                     |
+            30 before, 5 after, both owed           | REFUNDED_OUTSIDE    |
+            reversed 30 after                       |                     |
+            our other 30 after                      |                     |
+            our other 30 after, another ended unpaid | REFUNDED_OUTSIDE   |
+            old key                                 | KEY_TOO_OLD         |
+            """)
+    void first_rule_that_applies_decides(String known, StopReason reason, Hold hold) {
+        List<String> facts = List.of(known.split(", "));
+        var route = new SendRules.Route(
+                facts.contains("paused") ? "dispute_lost" : null,
+                facts.contains("new server"),
+                facts.contains("old key"));
+        var refund = new SendRules.Refund(REFUND, 30, facts.contains("unapproved"));
+        var payment =
+                new SendRules.Payment(facts.contains("disputed"), facts.contains("exceeded"), false, books(facts));
+
+        Refused refusal = SendRules.refusal(route, refund, payment);
+
+        assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
+        assertThat(SendRules.hold(refund, payment)).isEqualTo(hold);
+    }
+
+    /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            100 | nothing                    |                     |
+            101 | nothing                    |                     |
+                | nothing                    |                     | UNREACHABLE
+                | disputed                   |                     | DISPUTED
+            100 | USD                        |                     | PAYMENT_CURRENCY_DIFFERS
+            100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_DIFFERS
+            100 | USD, paused                |                     | PAUSED
+            100 | USD, new server            |                     | DATABASE_CHANGED
+            100 | disputed                   |                     | DISPUTED
+            100 | open at provider           | DISPUTED            | DISPUTED
+            99  | nothing                    |                     | CAPTURED_LESS
+            99  | nothing                    | PAYMENT_UNSUPPORTED | CAPTURED_LESS
+            30  | nothing                    | CAPTURED_LESS       |
+            29  | nothing                    | CAPTURED_LESS       | CAPTURED_LESS
+            99  | seller                     | CAPTURED_LESS       | PAYMENT_UNSUPPORTED
+            100 | seller                     | PAYMENT_UNSUPPORTED |
+            100 | unexplained                |                     | REFUNDS_UNEXPLAINED
+            100 | unexplained                | REFUNDS_UNEXPLAINED |
+            100 | lists it, disputed         |                     | UNREAD_EVIDENCE
+            99  | lists it, open at provider |                     | UNREAD_EVIDENCE
+            """)
+    void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {
+        List<String> facts = List.of(known.split(", "));
+        Refunds refunds = facts.contains("lists it")
+                ? Refunds.INCLUDE_THIS_ONE
+                : facts.contains("unexplained") ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        PaymentRead answer = captured == null
+                ? new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("timeout"))
+                : new PaymentRead.Shown(
+                        new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
+                        facts.contains("seller") ? "a seller has the money" : null,
+                        facts.contains("open at provider"),
+                        refunds);
+
+        Refused refusal = SendRules.refusal(
+                new SendRules.Route(facts.contains("paused") ? "why" : null, facts.contains("new server"), false),
+                new SendRules.Refund(REFUND, 30, false),
+                new SendRules.Payment(facts.contains("disputed"), false, false, null),
+                new SendRules.Read(answer, new Money(100, "EUR"), overruled == null ? Set.of() : Set.of(overruled)));
+
+        assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
+    }
+
+    /** "Both owed" is the operators' answer about the first outflow. */
+    private static PaymentBooks books(List<String> facts) {
+        List<Outflow> outflows = new ArrayList<>();
+        for (String fact : facts) {
+            if (fact.matches("transfer|.* (before|after)")) {
+                outflows.add(outflow(outflows.size() + 1, fact));
+            }
+        }
+        boolean unpaid = facts.contains("another ended unpaid");
+        RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
+        return new PaymentBooks(
+                new Money(100, "EUR"),
+                null,
+                List.of(
+                        new PaymentBooks.Refund(
+                                REFUND,
+                                "this",
+                                30,
+                                ACCEPTED,
+                                null,
+                                RefundState.RUNNING,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                null),
+                        new PaymentBooks.Refund(
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, false, unpaid, false,
+                                null)),
+                outflows,
+                facts.contains("both owed")
+                        ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
+                        : List.of());
+    }
+
+    /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */
+    private static Outflow outflow(long id, String fact) {
+        String word = fact.replaceAll(" .*", "");
+        Outflow.Kind kind = switch (word) {
+            case "lost" -> Outflow.Kind.DISPUTE;
+            case "transfer" -> Outflow.Kind.TRANSFER;
+            default -> Outflow.Kind.REFUND;
+        };
+        OutflowStatus status = switch (word) {
+            case "hint", "transfer" -> new OutflowStatus(Outflow.State.REPORTED, null, false, null);
+            case "reversed" -> new OutflowStatus(Outflow.State.REVERSED, ReportedRefund.Status.FAILED, false, null);
+            default -> new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        };
+        Long pays = Map.of("transfer", REFUND, "our", OTHER).get(word);
+        String digits = fact.replaceAll("\\D", "");
+        Money amount = new Money(digits.isEmpty() ? 10 : Long.parseLong(digits), "EUR");
+        Instant at = fact.endsWith("before") ? BEFORE : AFTER;
+        return new Outflow(
+                id, kind, "re_" + id, pays, false, amount, status, Outflow.Source.EVENT, false, null, at, at);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.RefundTransitions.Row;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The text of {@code docs/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
+final class StateMachinePage {
+
+    static final String REWRITE = "./refunds test StateMachinePageTest -Drefunds.rewrite-docs=true";
+
+    private StateMachinePage() {}
+
+    static String text() {
+        List<Row> rows = RefundTransitions.rows();
+        return """
+                # The states of a refund
+
+                Generated from `RefundTransitions`; a test fails if it differs. To regenerate it:
+
+                    %s
+
+                Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `Cause` document
+                the states and causes. Unreachable states: %s.
+
+                ```mermaid
+                stateDiagram-v2
+                %s
+                %s
+                ```
+
+                | from | cause | to | money | event |
+                |---|---|---|---|---|
+                %s
+                """.formatted(
+                        REWRITE,
+                        unreached(rows),
+                        lines(
+                                rows,
+                                row -> "    " + node(row.from()) + " --> " + node(row.to()) + " : "
+                                        + row.cause().word()),
+                        ends(rows),
+                        lines(rows, StateMachinePage::tableLine));
+    }
+
+    private static String tableLine(Row row) {
+        String money = switch (row.money()) {
+            case NONE -> "-";
+            case RESERVE -> "reserve the amount";
+            case BOOK -> "book the reserved amount";
+
+            case RELEASE -> "release the reservation";
+            case RECOUNT -> "recount from the outflows";
+        };
+        String event = row.event() == null ? "-" : "`" + row.event() + "`";
+        return "| %s | `%s` | %s | %s | %s |"
+                .formatted(word(row.from()), row.cause().word(), word(row.to()), money, event);
+    }
+
+    private static String lines(List<Row> rows, Function<Row, String> line) {
+        return rows.stream().map(line).collect(Collectors.joining("\n"));
+    }
+
+    private static String unreached(List<Row> rows) {
+        List<RefundState> reached = rows.stream().map(Row::to).toList();
+        String names = Stream.of(RefundState.values())
+                .filter(state -> !reached.contains(state))
+                .map(StateMachinePage::word)
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "none" : names;
+    }
+
+    /** Every reachable closed state is drawn as an end state. */
+    private static String ends(List<Row> rows) {
+        return rows.stream()
+                .map(Row::to)
+                .filter(RefundState::isClosed)
+                .distinct()
+                .map(state -> "    " + state.word() + " --> [*]")
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String node(@Nullable RefundState state) {
+        return state == null ? "[*]" : state.word();
+    }
+
+    private static String word(@Nullable RefundState state) {
+        return state == null ? "(not stored)" : "`" + state.word() + "`";
+    }
+}

@@ -1,0 +1,37 @@
+package dev.refundfence.core;
+
+import java.util.regex.Pattern;
+
+/**
+ * The caller's idempotency key for one refund, created when the refund is decided and stored before the first request. It must
+ * not contain an attempt, a time or a session: two different keys are two refunds.
+ *
+ * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not {@code .} or {@code ..} alone; compared byte for
+ *     byte ({@code A} and {@code a} are two keys)
+ */
+public record OperationKey(String value) {
+
+    /** The format of a key, for error messages. */
+    public static final String RULE = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
+
+    // "." and ".." are path segments, so such a refund could not be read over HTTP.
+    private static final Pattern FORM = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._:@-]{1,128}");
+
+    /** Throws {@link IllegalArgumentException} for a malformed key. */
+    public OperationKey {
+        if (!isValid(value)) {
+            throw new IllegalArgumentException(
+                    "operation key must be " + RULE + " (it has " + value.length() + " characters)");
+        }
+    }
+
+    /** Whether {@code value} has the form of a key. Payment ids have the same form. */
+    public static boolean isValid(String value) {
+        return FORM.matcher(value).matches();
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

@@ -1,0 +1,29 @@
+package dev.refundfence.core;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** SHA-256 without checked exceptions. */
+public final class Sha256 {
+
+    private Sha256() {}
+
+    public static byte[] digest(byte[] content) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(content);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK has no SHA-256, though every Java platform must", e);
+        }
+    }
+
+    /** The digest of the text's UTF-8 bytes, in hex. */
+    public static String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static String hex(byte[] content) {
+        return HexFormat.of().formatHex(digest(content));
+    }
+}

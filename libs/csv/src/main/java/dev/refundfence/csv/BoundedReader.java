@@ -1,0 +1,45 @@
+package dev.refundfence.csv;
+
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.Reader;
+
+/** Limits the length of a line, so that an unclosed quote cannot load a whole file into memory. */
+public final class BoundedReader extends FilterReader {
+
+    /** In characters. Larger than the largest request body, with room for read-ahead buffers. */
+    public static final int LONGEST_LINE = 256 * 1024;
+
+    private long sinceLine;
+
+    /** Closing this closes {@code reader}. */
+    public BoundedReader(Reader reader) {
+        super(reader);
+    }
+
+    /** Resets the count at the end of a line. */
+    public void lineEnded() {
+        sinceLine = 0;
+    }
+
+    @Override
+    public int read() throws IOException {
+        int character = super.read();
+        count(1);
+        return character;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+        int characters = super.read(buffer, offset, length);
+        count(characters);
+        return characters;
+    }
+
+    private void count(int characters) throws IOException {
+        sinceLine += characters;
+        if (sinceLine > LONGEST_LINE) {
+            throw new IOException("a line does not end: is a quote missing?");
+        }
+    }
+}

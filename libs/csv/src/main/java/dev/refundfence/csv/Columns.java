@@ -1,0 +1,33 @@
+package dev.refundfence.csv;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The required and optional columns of a CSV file, in any order. */
+public record Columns(List<String> required, List<String> optional) {
+
+    /** Names the missing, unknown and repeated columns; empty if the header is valid. */
+    public List<String> faults(List<String> header) {
+        return Stream.of(
+                        fault("missing", required.stream().filter(name -> !header.contains(name))),
+                        fault(
+                                "unknown",
+                                header.stream().filter(name -> !required.contains(name) && !optional.contains(name))),
+                        fault(
+                                "repeated",
+                                header.stream().filter(name -> header.indexOf(name) != header.lastIndexOf(name))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> fault(String kind, Stream<String> names) {
+        return names.distinct().reduce((some, next) -> some + ", " + next).map(all -> kind + " columns: " + all);
+    }
+
+    /** Formats the columns as a header, with the optional ones in brackets. */
+    @Override
+    public String toString() {
+        return String.join(",", required) + "[," + String.join(",", optional) + "]";
+    }
+}

@@ -1,0 +1,53 @@
+package dev.refundfence.csv;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes CSV in UTF-8 that is safe to open in a spreadsheet. It never closes the stream, so that a failed download does
+ * not look complete. Throws {@link UncheckedIOException}. Not thread-safe.
+ */
+public final class CsvWriter {
+
+    // What starts a formula (OWASP, "CSV Injection"), also in full width. A spreadsheet that expects semicolons or tabs
+    // ignores our quotes, so a cell may also begin after one of those or after a line break.
+    private static final Pattern FORMULA = Pattern.compile("(?:^|(?<=[;\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])");
+
+    private final Writer text;
+
+    /** Writes a byte order mark, without which Excel guesses another encoding, and the header. */
+    public CsvWriter(OutputStream bytes, String... header) throws IOException {
+        text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
+        text.write('\uFEFF');
+        row((Object[]) header);
+    }
+
+    /** Null is an empty cell. An apostrophe is put before every text that could be taken for a formula. */
+    public void row(@Nullable Object... cells) {
+        try {
+            CSVFormat.RFC4180.printRecord(
+                    text,
+                    Stream.of(cells)
+                            .map(cell -> cell == null
+                                    ? ""
+                                    : FORMULA.matcher(cell.toString()).replaceAll("'"))
+                            .toArray());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Call it after the last row. */
+    public void flush() throws IOException {
+        text.flush();
+    }
+}

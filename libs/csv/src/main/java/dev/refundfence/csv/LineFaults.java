@@ -1,0 +1,30 @@
+package dev.refundfence.csv;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Counts the invalid lines of a file, and keeps the first twenty errors. */
+public final class LineFaults {
+
+    private static final int MOST_SHOWN = 20;
+
+    private final List<String> first = new ArrayList<>();
+    private long count;
+
+    /** Records an error. {@code fault} names the field and the fix. */
+    public void add(long line, String fault) {
+        if (count++ < MOST_SHOWN) {
+            first.add("line " + line + ": " + fault);
+        }
+    }
+
+    /** The total number of errors. */
+    public long count() {
+        return count;
+    }
+
+    /** The first errors, each with its line number. */
+    public List<String> first() {
+        return List.copyOf(first);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.refundfence.csv;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+
+/** Decodes files: UTF-8, unless a byte order mark says UTF-16, as Excel and PowerShell write it. No other encoding is guessed. */
+public final class TextFiles {
+
+    /** The error message for a text that {@link #isUndecodable}. */
+    public static final String WRONG_ENCODING =
+            "it is not UTF-8 text; save the file in that encoding (in Excel: CSV UTF-8)";
+
+    private static final int PREVIEW = 4096;
+
+    private TextFiles() {}
+
+    /**
+     * Opens the text, skipping a byte order mark. Undecodable bytes are replaced, so that their line can be reported.
+     */
+    public static BufferedReader open(Path file) throws IOException {
+        return open(Files.newInputStream(file));
+    }
+
+    /** Like {@link #open(Path)}. Closing the reader closes the stream. */
+    public static BufferedReader open(InputStream stream) throws IOException {
+        InputStream bytes = new BufferedInputStream(stream);
+        bytes.mark(3);
+        String start = HexFormat.of().formatHex(bytes.readNBytes(3));
+        if (!start.equals("efbbbf")) {
+            bytes.reset();
+        }
+        boolean isUtf16 = start.startsWith("fffe") || start.startsWith("feff");
+        return new BufferedReader(
+                new InputStreamReader(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+    }
+
+    /** The start of the text, without consuming it. */
+    public static String preview(BufferedReader text) throws IOException {
+        char[] start = new char[PREVIEW];
+        text.mark(PREVIEW + 1);
+        int length = text.read(start);
+        text.reset();
+        return new String(start, 0, Math.max(0, length));
+    }
+
+    /** Whether it has the decoder's replacement character, or a NUL, as binary files and unmarked UTF-16 do. */
+    public static boolean isUndecodable(String text) {
+        return text.indexOf('\uFFFD') >= 0 || text.indexOf('\0') >= 0;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.refundfence.provider.adyen;
+
+import static java.util.Map.entry;
+
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.Report;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Adyen's settlement details report. The gross amount is the customer's; the net amount has the conversion and the fees. */
+public final class AdyenReport extends Report {
+
+    private static final Columns COLUMNS = new Columns(
+            List.of(
+                    "merchant account",
+                    "psp reference",
+                    "creation date",
+                    "type",
+                    "modification reference",
+                    "gross currency",
+                    "gross debit (gc)",
+                    "gross credit (gc)"),
+            List.of("timezone", "modification merchant reference", "batch number"));
+
+    // Hours from UTC. The JDK takes BST for Bangladesh. Any other zone is read as UTC, which only shifts the period.
+    private static final Map<String, Integer> ZONES = Map.ofEntries(
+            entry("BST", 1),
+            entry("CET", 1),
+            entry("CEST", 2),
+            entry("EET", 2),
+            entry("EEST", 3),
+            entry("EDT", -4),
+            entry("EST", -5),
+            entry("CDT", -5),
+            entry("CST", -6),
+            entry("PDT", -7),
+            entry("PST", -8));
+
+    private boolean hasClosingRow;
+
+    public AdyenReport(CsvFile csv, String account) {
+        super(csv, account);
+        requireColumns(
+                COLUMNS, "In Adyen's Customer Area, download the settlement details report with its standard columns");
+    }
+
+    @Override
+    protected @Nullable SettlementLine read(CsvRow row) {
+        String type = row.text("type").toLowerCase(Locale.ROOT);
+        if (type.isEmpty()) {
+            return null;
+        }
+        requireAccount(row.text("merchant account"));
+        Instant at = Fields.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
+        covers(at);
+        // A balance transfer can also open a batch, so only one after the last refund closes it.
+        hasClosingRow = type.equals("merchantpayout")
+                || type.equals("balancetransfer")
+                || (hasClosingRow && !type.startsWith("refund"));
+        return switch (type) {
+            case "refunded", "refundedexternally" -> line(row, Status.SUCCEEDED, "gross debit (gc)", at);
+            case "refundedreversed", "refundfailed" -> line(row, Status.RETURNED, "gross credit (gc)", at);
+            case "chargeback", "secondchargeback" -> line(row, Status.CHARGEBACK, "gross debit (gc)", at);
+            case "chargebackreversed" -> line(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
+            default -> null;
+        };
+    }
+
+    @Override
+    @Nullable
+    public String end() {
+        return hasClosingRow
+                ? null
+                : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
+    }
+
+    private static SettlementLine line(CsvRow row, Status status, String amount, Instant at) {
+        if (row.text(amount).startsWith("-")) {
+            throw Fields.wrong(row, amount, "without a sign");
+        }
+        String batch = String.join("", Fields.ids(row, "batch number"));
+        return new SettlementLine(
+                row.number(),
+                status.isOfDispute() ? null : Fields.key(row, "modification merchant reference"),
+                Fields.id(row, "modification reference"),
+                Fields.decimal(row, amount, "gross currency"),
+                status,
+                Fields.ids(row, "psp reference"),
+                // One batch can have a dispute's first and second chargeback.
+                row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
+                false,
+                at);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.refundfence.provider;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund is pending because the provider has asked the customer for bank details. An adapter passes it on as the reason of
+ * {@link ProviderOutcome.Pending}, and only this type writes and reads that text.
+ *
+ * @param until when the provider stops waiting, not after the year 9999; null if it does not say
+ */
+public record BankDetailsWait(@Nullable Instant until) {
+
+    private static final String WAITS = "waits for the customer's bank details";
+    private static final String UNTIL = " until ";
+    private static final Pattern REASON =
+            Pattern.compile(WAITS + "(?:" + UNTIL + "(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ))?");
+
+    /** The reason of the pending outcome, with the time in UTC and whole seconds. */
+    public String reason() {
+        return until == null ? WAITS : WAITS + UNTIL + until.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Reads what {@link #reason} wrote; null for any other reason. */
+    public static @Nullable BankDetailsWait from(String reason) {
+        Matcher written = REASON.matcher(reason);
+        if (!written.matches()) {
+            return null;
+        }
+        String until = written.group(1);
+        return new BankDetailsWait(until == null ? null : Instant.parse(until));
+    }
+}

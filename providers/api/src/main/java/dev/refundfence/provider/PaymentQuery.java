@@ -1,0 +1,23 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a provider is asked about one of its payments. The answer is a {@link PaymentRead}.
+ *
+ * @param provider the provider's configured name
+ * @param account the merchant account that took the payment
+ * @param amount of the refund or transfer that is about to be paid; zero, in the payment's currency, if none is
+ * @param key of the refund that is about to be sent; null if none is
+ * @param knownRefundedMinor what the provider had proven as refunded before the read; its refunds are listed if its total differs.
+ *     With null they are always listed
+ */
+public record PaymentQuery(
+        String provider,
+        String account,
+        String providerPaymentId,
+        Money amount,
+        @Nullable ProviderKey key,
+        @Nullable Long knownRefundedMinor) {}

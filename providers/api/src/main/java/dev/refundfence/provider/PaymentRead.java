@@ -1,0 +1,38 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a provider says about a payment just before a refund of it is sent, or paid another way. Stripe, for example, takes "refund 9000" without a currency, so
+ * only reading the payment shows that a caller has registered euros as dollars. {@code SendRules} judges the answer.
+ */
+public sealed interface PaymentRead {
+
+    /** Nobody has asked the provider. */
+    PaymentRead NONE = new NoAnswer(new NotSent(StopReason.PAYMENT_UNREAD));
+
+    /**
+     * The provider has described the payment.
+     *
+     * @param captured zero if nothing is captured yet
+     * @param unsupported for people: why our request would not refund this kind of payment properly; null if it would
+     * @param disputeOpen whether it has a dispute that is not decided
+     */
+    record Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds)
+            implements PaymentRead {}
+
+    /** The provider has not described the payment, so nothing is sent. */
+    record NoAnswer(NotSent notSent) implements PaymentRead {}
+
+    /** What is known about the total that the provider has refunded of the payment. */
+    enum Refunds {
+        /** Our books or the provider's list account for all of it. */
+        EXPLAINED,
+        /** The list accounts for less, is too long to read, or has an entry of unclear kind that may have paid this debt. */
+        UNEXPLAINED,
+        /** The list has a refund with the key that is about to be sent. */
+        INCLUDE_THIS_ONE
+    }
+}

@@ -1,0 +1,375 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
+ *
+ * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
+ * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code LedgerContract},
+ * {@code StripeContract} and {@code docs/provider-contracts.md}.
+ *
+ * @param key how the provider treats our idempotency key
+ * @param lookup how a refund can be looked up
+ * @param timeLimits how often and how long a pending or unknown refund is looked up
+ * @param wire HTTP time-outs and the rate limit
+ * @param terms webhooks and amounts
+ */
+public record ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
+
+    /**
+     * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, an hour in flight,
+     * webhooks are only hints, a refund may be returned at any time, full refunds only.
+     */
+    public static final ProviderContract SILENT = new ProviderContract(
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
+            LookupPromise.NONE,
+            new TimeLimits(
+                    Duration.ofHours(1),
+                    List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1)),
+                    Duration.ofDays(14),
+                    Duration.ofDays(1)),
+            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
+            new Terms(false, false, Map.of()));
+
+    /** A copy with this key promise. */
+    public ProviderContract with(KeyPromise promised) {
+        return new ProviderContract(promised, lookup, timeLimits, wire, terms);
+    }
+
+    /** A copy with this look-up promise. */
+    public ProviderContract with(LookupPromise promised) {
+        return new ProviderContract(key, promised, timeLimits, wire, terms);
+    }
+
+    /** A copy with these time limits. */
+    public ProviderContract with(TimeLimits promised) {
+        return new ProviderContract(key, lookup, promised, wire, terms);
+    }
+
+    /** A copy with these time-outs and this rate limit. */
+    public ProviderContract with(Wire promised) {
+        return new ProviderContract(key, lookup, timeLimits, promised, terms);
+    }
+
+    /** A copy with these terms. */
+    public ProviderContract with(Terms promised) {
+        return new ProviderContract(key, lookup, timeLimits, wire, promised);
+    }
+
+    /** What the provider does when it receives the same key and parameters again. */
+    public enum Resend {
+        /** It replays its stored reply, refusals included. */
+        REPLAYS_EVERY_ANSWER,
+        /** It replays the reply to an accepted request, and evaluates a refused request again. */
+        REPLAYS_ACCEPTED,
+        /** It executes a failed refund again. */
+        EXECUTES_FAILED_AGAIN,
+        /** It takes our key but guarantees nothing: a resend may be a second refund. */
+        NO_PROMISE,
+        /** It takes no key: every request is another refund. */
+        NO_KEY;
+
+        /** Whether a resend within the key's life cannot become a second refund. */
+        public boolean isAllowed() {
+            return switch (this) {
+                case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
+                case NO_PROMISE, NO_KEY -> false;
+            };
+        }
+
+        /** Whether one refusal applies to every request with that key. Such a refusal is final, whatever its cause. */
+        public boolean storesRefusals() {
+            return this == REPLAYS_EVERY_ANSWER;
+        }
+
+        /** Whether a failed refund stays failed even if another request with the same key arrives. */
+        public boolean leavesFailedAlone() {
+            return switch (this) {
+                case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED -> true;
+                case EXECUTES_FAILED_AGAIN, NO_PROMISE, NO_KEY -> false;
+            };
+        }
+    }
+
+    /** The characters allowed in a key. */
+    public enum Alphabet {
+        /** Lower-case letters and digits. */
+        LETTERS_AND_DIGITS(ProviderKey.MIN_LENGTH),
+        /** A UUID and nothing else. */
+        UUID(ProviderKey.UUID_LENGTH);
+
+        private final int shortest;
+
+        Alphabet(int shortest) {
+            this.shortest = shortest;
+        }
+    }
+
+    /**
+     * How the provider treats our idempotency key.
+     *
+     * @param alphabet the allowed characters
+     * @param length the maximum length, at least {@link ProviderKey#MIN_LENGTH}
+     * @param life how long the provider keeps the key; zero if undocumented
+     * @param resend what a repeated key does within that time
+     */
+    public record KeyPromise(Alphabet alphabet, int length, Duration life, Resend resend) {
+
+        /** Refuses a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
+        public KeyPromise {
+            ContractValidation.atLeast("key-length", length, alphabet.shortest);
+            ContractValidation.notNegative("key-life", life);
+            if (resend == Resend.NO_KEY) {
+                ContractValidation.zero("key-life", life);
+            }
+        }
+
+        /** The refund's key in this provider's format. */
+        public ProviderKey keyOf(RefundKey refund) {
+            return switch (alphabet) {
+                case LETTERS_AND_DIGITS -> ProviderKey.of(refund, length);
+                case UUID -> ProviderKey.uuid(refund);
+            };
+        }
+    }
+
+    /** A way to look a refund up. */
+    public enum Way {
+        /** By the provider's refund id, once it is known. */
+        PROVIDER_ID,
+        /** By our key, which the provider keeps as its reference. */
+        MERCHANT_REFERENCE,
+        /** By listing the payment's refunds, and finding our key or the known refund id among them. */
+        LIST_BY_PAYMENT
+    }
+
+    /**
+     * How a refund can be looked up.
+     *
+     * @param ways the most trusted first; empty if the provider has no look-up
+     * @param visibilityDelay how long until a refund shows in look-ups
+     * @param notFoundTimes how many not-founds confirm that a refund is absent, at least 1
+     * @param notFoundSpan the minimum time between the first and the last of them
+     * @param maxRequests how many HTTP requests one look-up may make, at least 1
+     */
+    public record LookupPromise(
+            List<Way> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
+
+        /** Copies the list. Refuses negative times and counts below one: absence must never be confirmed without a look-up. */
+        public LookupPromise {
+            ways = List.copyOf(ways);
+            ContractValidation.eachOnce("lookup-ways", ways);
+            ContractValidation.notNegative("visibility-delay", visibilityDelay);
+            ContractValidation.atLeast("not-found-times", notFoundTimes, 1);
+            ContractValidation.notNegative("not-found-span", notFoundSpan);
+            ContractValidation.atLeast("max-requests-per-lookup", maxRequests, 1);
+        }
+
+        /** For a provider without a look-up. */
+        public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
+
+        /** These ways with the safe defaults: a refund may stay invisible for an hour. */
+        public static LookupPromise by(Way... ways) {
+            return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
+        }
+
+        /** The most trusted usable way; empty if there is none. {@code idKnown}: whether we have the provider's refund id. */
+        public Optional<Way> way(boolean idKnown) {
+            return ways.stream()
+                    .filter(way -> idKnown || way != Way.PROVIDER_ID)
+                    .findFirst();
+        }
+
+        /** Whether a refund can be found by the provider's id alone, such as one that is not ours. */
+        public boolean findsAnyRefund() {
+            return ways.contains(Way.PROVIDER_ID) || ways.contains(Way.LIST_BY_PAYMENT);
+        }
+
+        /** Whether a refund can be found without the provider's id, as after a lost reply. Otherwise a not-found means nothing. */
+        public boolean findsWithoutId() {
+            return way(false).isPresent();
+        }
+    }
+
+    /**
+     * How often and how long a refund is tried before it goes to review. {@code RefundPolicy} applies these limits.
+     *
+     * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
+     * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
+     * @param pendingFor how long a pending refund is polled, from its first send
+     * @param unknownFor how long an unknown outcome is polled (with {@code Backoff}, from the first send), and how long an
+     *     unreachable provider is retried
+     */
+    public record TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
+
+        /** Copies the list. Refuses negative times and a polling delay of zero. */
+        public TimeLimits {
+            polling = List.copyOf(polling);
+            ContractValidation.notNegative("max-in-flight", maxInFlight);
+            ContractValidation.notEmpty("polling", polling);
+            polling.forEach(delay -> ContractValidation.positive("polling", delay));
+            ContractValidation.notNegative("pending-for", pendingFor);
+            ContractValidation.notNegative("unknown-for", unknownFor);
+        }
+
+        /** The wait before the next look-up of a pending refund that has had {@code lookUps} look-ups. */
+        public Duration pollAfter(int lookUps) {
+            return polling.get(Math.min(lookUps, polling.size() - 1));
+        }
+    }
+
+    /**
+     * HTTP time-outs and the rate limit.
+     *
+     * @param connect the time-out for connecting
+     * @param read the time-out for the whole reply to one request
+     * @param callsPerSecond the rate limit for sends and look-ups together
+     */
+    public record Wire(Duration connect, Duration read, double callsPerSecond) {
+
+        /** Refuses a time-out or a rate that is not positive. */
+        public Wire {
+            ContractValidation.positive("connect-timeout", connect);
+            ContractValidation.positive("read-timeout", read);
+            ContractValidation.rate("calls-per-second", callsPerSecond);
+        }
+    }
+
+    /**
+     * The provider's terms for webhooks and amounts.
+     *
+     * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
+     * @param partial whether less than the whole payment can be refunded
+     * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
+     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before a send, because a send names no currency
+     */
+    public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents, boolean readsPayment) {
+
+        /** For a provider whose send names the currency. */
+        public Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
+            this(webhookIsProof, partial, exponents, false);
+        }
+
+        /** Copies the map. Refuses an unknown currency and an exponent out of range. */
+        public Terms {
+            exponents = Map.copyOf(exponents);
+            exponents.forEach(ContractValidation::exponent);
+        }
+    }
+
+    /** The longest delay between begin-call and the request's first byte. After a longer one nothing is sent. */
+    public static final Duration SLACK = Duration.ofSeconds(2);
+
+    /**
+     * The longest that one call can take. The remaining lease must cover it.
+     *
+     * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
+     */
+    public Duration exchangeTimeout(int requests) {
+        return wire.connect().plus(wire.read()).multipliedBy(requests);
+    }
+
+    /** How many requests a send usually takes. Each call takes that many permits from the rate limit. */
+    public int requestsPerSend() {
+        return terms.readsPayment() ? 2 : 1;
+    }
+
+    /** Whether the provider can be asked what has left a payment: by a read of it, or at least by the list of its refunds. */
+    public boolean showsOutflows() {
+        return terms.readsPayment() || lookup.ways().contains(Way.LIST_BY_PAYMENT);
+    }
+
+    /** Whether a refund that has failed can never pay under the same id. */
+    public boolean isFailureFinal() {
+        return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
+    }
+
+    /** How long before the key expires a resend must begin, so that it arrives in time. */
+    public Duration margin() {
+        return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
+    }
+
+    /** How long after the first send a resend may still begin; zero or less means never. */
+    public Duration resendWindow() {
+        return key.resend().isAllowed() ? key.life().minus(margin()) : Duration.ZERO;
+    }
+
+    /** Validates a contract's fields. Each message names the field by its configuration key. */
+    private static final class ContractValidation {
+
+        // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
+        // unit.
+        static final Duration LONGEST = Duration.ofDays(36_500);
+
+        // ISO 4217 has at most four decimals, and no known provider uses more.
+        private static final int MOST_DECIMALS = 4;
+
+        private ContractValidation() {}
+
+        static void notNegative(String field, Duration value) {
+            if (value.isNegative() || value.compareTo(LONGEST) > 0) {
+                throw invalid(field, "must be from 0s to " + LONGEST.toDays() + "d", value);
+            }
+        }
+
+        static void positive(String field, Duration value) {
+            notNegative(field, value);
+            if (value.isZero()) {
+                throw invalid(field, "must be longer than zero", value);
+            }
+        }
+
+        static void zero(String field, Duration value) {
+            if (!value.isZero()) {
+                throw invalid(field, "must be zero where no key is taken", value);
+            }
+        }
+
+        static void eachOnce(String field, List<?> value) {
+            if (Set.copyOf(value).size() < value.size()) {
+                throw invalid(field, "must name each way once", value);
+            }
+        }
+
+        static void notEmpty(String field, List<Duration> value) {
+            if (value.isEmpty()) {
+                throw invalid(field, "must have at least one delay", value);
+            }
+        }
+
+        static void atLeast(String field, int value, int least) {
+            if (value < least) {
+                throw invalid(field, "must be at least " + least, value);
+            }
+        }
+
+        static void rate(String field, double value) {
+            // Written so that NaN is refused too.
+            if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
+                throw invalid(field, "must be a number above zero", value);
+            }
+        }
+
+        static void exponent(String currency, int decimals) {
+            if (!Money.isCurrency(currency)) {
+                throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
+            }
+            if (decimals < 0 || decimals > MOST_DECIMALS) {
+                throw invalid("exponents." + currency, "must be from 0 to " + MOST_DECIMALS, decimals);
+            }
+        }
+
+        private static IllegalArgumentException invalid(String field, String rule, Object value) {
+            return new IllegalArgumentException("contract." + field + " " + rule + ", not " + value);
+        }
+    }
+}

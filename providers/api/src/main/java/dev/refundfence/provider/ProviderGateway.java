@@ -1,0 +1,125 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract.Way;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The adapter for one provider. To add a provider, implement this interface in a new sub-package, define its
+ * {@link ProviderContract}, and follow {@code docs/adding-a-provider.md}.
+ *
+ * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow
+ * redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
+ */
+public interface ProviderGateway {
+
+    /** What this provider guarantees. */
+    ProviderContract contract();
+
+    /** The merchant account, mode and region that this process is configured for. */
+    String account();
+
+    /**
+     * Checks a payment id at registration, so that no payment is stored that cannot be refunded. Throws an
+     * {@link IllegalArgumentException} that describes the expected format.
+     */
+    default void requirePaymentId(String providerPaymentId) {}
+
+    /** Renders the request without secrets, to be stored before the first send. The same order must give the same text. */
+    String render(CallOrder order);
+
+    /**
+     * Whether a stored request matches this order. Checked before sending it, because the database user can modify that text.
+     * Override this if {@link #render} may change between releases.
+     */
+    default boolean isRequestFor(CallOrder order, String stored) {
+        return render(order).equals(stored);
+    }
+
+    /** Sends {@code order.sentRequest()}, which must not be null, under the order's provider key. */
+    ProviderResult send(CallOrder order);
+
+    /**
+     * Looks the refund up, using only {@code way}.
+     *
+     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null
+     */
+    ProviderResult lookUp(CallOrder order, Way way);
+
+    /**
+     * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
+     * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so. For an
+     * entry of that id that is no refund it is {@code Failed} if that is certain, and {@code Declined} if it is only likely.
+     *
+     * @param providerRefundId untrusted text
+     */
+    default ProviderResult find(String providerRefundId) {
+        return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+    }
+
+    /**
+     * Reads a payment. Called before each send if the contract {@code readsPayment}. If it only {@link ProviderContract#showsOutflows},
+     * it is called after a hint, before a transfer, and before a send whose debt may have been paid by hand. The default only lists the refunds, and doubts no registered amount.
+     *
+     * @throws IllegalArgumentException for a malformed payment id
+     */
+    default PaymentResult readPayment(PaymentQuery query) {
+        ProviderResult listed = Listing.upTo(this, query, null);
+        var any = new Money(Money.MAX_MINOR, query.amount().currency());
+        PaymentRead read = switch (listed.outcome()) {
+            case ProviderOutcome.NotFound whole ->
+                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.EXPLAINED);
+            // Asking again would not help, and operators can overrule this.
+            case ProviderOutcome.Unknown unknown
+            when unknown.equals(Listing.TOO_LONG) ->
+                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.UNEXPLAINED);
+            case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
+            default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
+        };
+        return new PaymentResult(read, listed.reports(), List.of());
+    }
+
+    /**
+     * The result of reading a payment. The lists hold what was seen, also if a later request got no answer.
+     *
+     * @param refunds the listed refunds, ours included
+     * @param disputes those that are open, lost or won; no inquiries
+     */
+    record PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
+
+        /** Takes copies. */
+        public PaymentResult {
+            refunds = List.copyOf(refunds);
+            disputes = List.copyOf(disputes);
+        }
+    }
+
+    /**
+     * The result of a send or a look-up.
+     *
+     * @param outcome the adapter's interpretation
+     * @param reply the parts of the reply to store as evidence; null if there was no reply
+     * @param reports the refunds that a look-up has shown besides ours
+     */
+    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
+
+        /** Takes a copy. */
+        public ProviderResult {
+            reports = List.copyOf(reports);
+        }
+
+        /** Without other refunds. */
+        public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {
+            this(outcome, reply, List.of());
+        }
+
+        /** The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is null if it is unreadable. */
+        public static ProviderResult found(String providerRefundId, @Nullable ProviderEvent shown) {
+            ReportedRefund refund = shown == null ? null : shown.refund();
+            return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
+                    ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))
+                    : new ProviderResult(new ProviderOutcome.Unknown("unreadable_answer"), null);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.refundfence.provider;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What one call says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
+public sealed interface ProviderOutcome {
+
+    /** The value in logs, metrics and the {@code outcome} columns. */
+    default String word() {
+        return switch (this) {
+            case Succeeded s -> "succeeded";
+            case Pending p -> "pending";
+            case Failed f -> "failed";
+            case Declined d -> "declined";
+            case NotSent n -> "not_sent";
+            case NotFound n -> "not_found";
+            case Ambiguous a -> "ambiguous";
+            case Mismatch m -> "mismatch";
+            case Unknown u -> "unknown";
+        };
+    }
+
+    /** For people. It may quote the provider. */
+    default String text() {
+        return switch (this) {
+            case Succeeded s -> "succeeded as " + s.providerRefundId();
+            case Pending p -> "pending: " + p.reason();
+            case Failed f -> "failed: " + f.code();
+            case Declined d -> "declined: " + d.code();
+            case NotSent n -> "not sent: " + n.why();
+            case NotFound n -> "nothing found by " + n.how();
+            case Ambiguous a -> "ambiguous: " + String.join(", ", a.candidates());
+            case Mismatch m -> "not our refund: " + m.what();
+            case Unknown u -> "unknown: " + u.why();
+        };
+    }
+
+    /** The provider's id of our refund, where this outcome names it; else null. */
+    default @Nullable String namedRefundId() {
+        return switch (this) {
+            case Succeeded s -> s.providerRefundId();
+            case Pending p -> p.providerRefundId();
+            case Failed f -> f.providerRefundId();
+            case Declined d -> null;
+            case NotSent n -> null;
+            case NotFound n -> null;
+            case Ambiguous a -> null;
+            case Mismatch m -> null;
+            case Unknown u -> null;
+        };
+    }
+
+    /** The refund is done, and the reply's amount, currency and payment match the order. */
+    record Succeeded(String providerRefundId) implements ProviderOutcome {}
+
+    /** Accepted and not done yet. The id is null where the provider gives none before it is done. */
+    record Pending(@Nullable String providerRefundId, String reason) implements ProviderOutcome {}
+
+    /** Our refund, identified by its id or our key, ended without moving money or was returned. */
+    record Failed(String providerRefundId, String code) implements ProviderOutcome {}
+
+    /**
+     * The provider declined this request, which will never move money. This says nothing about other requests.
+     *
+     * @param code the provider's; no decision reads it
+     * @param temporaryReason {@code insufficient_balance} or {@code refused_for_now} if the cause can be fixed; null for a final refusal
+     * @param replayed whether the provider replayed its stored reply to an earlier request
+     */
+    record Declined(String code, @Nullable ReviewReason temporaryReason, boolean replayed) implements ProviderOutcome {
+
+        /** A final refusal. */
+        public Declined(String code) {
+            this(code, null, false);
+        }
+    }
+
+    /**
+     * The request certainly did not reach the provider.
+     *
+     * @param why for people; no decision reads it
+     * @param retryAfter the wait that the provider asked for; null if none
+     */
+    record NotSent(StopReason reason, String why, @Nullable Duration retryAfter) implements ProviderOutcome {
+
+        /** For a reason that needs no words. */
+        public NotSent(StopReason reason) {
+            this(reason, reason.word(), null);
+        }
+
+        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}, and asked for this wait. */
+        public NotSent(String why, @Nullable Duration retryAfter) {
+            this(StopReason.UNREACHABLE, why, retryAfter);
+        }
+
+        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}. */
+        public NotSent(String why) {
+            this(why, null);
+        }
+    }
+
+    /** A look-up found nothing. This is not proof: the refund may not be visible yet. {@code how}: the kind of look-up. */
+    record NotFound(String how) implements ProviderOutcome {}
+
+    /** A look-up found several refunds, or one that could be another operation's, or an id that another job owns. */
+    record Ambiguous(List<String> candidates) implements ProviderOutcome {
+
+        /** Takes a copy. */
+        public Ambiguous {
+            candidates = List.copyOf(candidates);
+        }
+    }
+
+    /** A reply about our refund with a different amount, currency or payment. */
+    record Mismatch(String what) implements ProviderOutcome {}
+
+    /** Anything else: a time-out, a lost connection, an unreadable body, an unknown status. The money may have moved. */
+    record Unknown(String why) implements ProviderOutcome {
+
+        /** The outcome of a look-up that the contract has no way to make. */
+        public static final Unknown NO_WAY = new Unknown("nothing_to_look_up_by");
+    }
+}

@@ -1,0 +1,130 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line of a provider's settlement file. An operator uploads it, so it is only a hint that a look-up must confirm.
+ *
+ * @param line its number in the file, from 1
+ * @param providerKey our key; null if the file has none
+ * @param providerRefundId the provider's id of the refund, or of the dispute
+ * @param amount what moved
+ * @param status the refund's status in the file
+ * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
+ * @param entry tells one booking of this refund at the provider from another, and is the same in every report of that
+ *     booking; empty if the file has nothing of the kind
+ * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
+ * @param at when the provider booked it; null if the file does not say
+ */
+public record SettlementLine(
+        long line,
+        @Nullable String providerKey,
+        String providerRefundId,
+        Money amount,
+        Status status,
+        List<String> providerPaymentIds,
+        String entry,
+        boolean mayBeConverted,
+        @Nullable Instant at) {
+
+    private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
+
+    /** Throws an {@link IllegalArgumentException} that names the field. */
+    public SettlementLine {
+        if (!ID.matcher(providerRefundId).matches()) {
+            throw new IllegalArgumentException(
+                    "provider_refund_id must be 1 to 255 printable characters without blanks");
+        }
+        if (providerKey != null && !ID.matcher(providerKey).matches()) {
+            throw new IllegalArgumentException("provider_key must be 1 to 255 printable characters without blanks");
+        }
+        if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
+            throw new IllegalArgumentException("amount_minor must be 1 to " + Money.MAX_MINOR + ", in minor units");
+        }
+        providerPaymentIds = List.copyOf(providerPaymentIds);
+    }
+
+    /** A line of our own plain form. */
+    public SettlementLine(
+            long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
+        this(line, providerKey, providerRefundId, amount, status, List.of(), "", false, null);
+    }
+
+    /** Whether the amount can be compared with {@code ours}. No exchange rate is known. */
+    public boolean isComparableTo(Money ours) {
+        return !mayBeConverted || amount.currency().equals(ours.currency());
+    }
+
+    /** Whether the line shows another amount than {@code ours}. */
+    public boolean differsFrom(Money ours) {
+        return isComparableTo(ours) && !amount.equals(ours);
+    }
+
+    /** What became of the money. */
+    public enum Status {
+        /** The money moved. */
+        SUCCEEDED,
+        /** No money moved. */
+        FAILED,
+        /** The money moved and came back. */
+        RETURNED,
+        /** The customer's bank took the money back. The line has the dispute's id. */
+        CHARGEBACK,
+        /** The money of a chargeback came back. The line has the dispute's id. */
+        CHARGEBACK_REVERSED;
+
+        /** Whether the line is about a dispute, and not about a refund. */
+        public boolean isOfDispute() {
+            return this == CHARGEBACK || this == CHARGEBACK_REVERSED;
+        }
+
+        /** Parses a stored value. */
+        public static Status of(String word) {
+            return valueOf(word.toUpperCase(Locale.ROOT));
+        }
+
+        /** The value in files. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** This line of a refund as evidence. */
+    public ProviderEvent event() {
+        return new ProviderEvent(
+                String.valueOf(line),
+                new ProviderEvent.About(providerKey, providerRefundId),
+                this::meaning,
+                new Reply(status.word(), amount, "{}"),
+                reported());
+    }
+
+    /** This line for the case that it is about none of our refunds. */
+    public ReportedRefund reported() {
+        return new ReportedRefund(
+                providerRefundId,
+                providerPaymentIds,
+                amount,
+                status == Status.SUCCEEDED || status == Status.CHARGEBACK
+                        ? ReportedRefund.Status.SUCCEEDED
+                        : ReportedRefund.Status.FAILED);
+    }
+
+    private ProviderOutcome meaning(CallOrder order) {
+        if (status != Status.SUCCEEDED) {
+            // Whatever its amount: a look-up decides.
+            return new Failed(providerRefundId, status.word());
+        }
+        return differsFrom(order.amount())
+                ? new Mismatch("amount_minor " + amount.minor() + " " + amount.currency())
+                : new Succeeded(providerRefundId);
+    }
+}

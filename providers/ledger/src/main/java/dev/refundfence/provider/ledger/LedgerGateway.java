@@ -1,0 +1,214 @@
+package dev.refundfence.provider.ledger;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
+import dev.refundfence.signature.Signable;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
+public final class LedgerGateway implements ProviderGateway {
+
+    /** The ledger's contract with the default time-outs. */
+    public static final ProviderContract CONTRACT = LedgerContract.USUAL;
+
+    // An entry's id becomes a path segment, so "." and ".." are excluded.
+    private static final Pattern TX_ID = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._:@-]{1,128}");
+
+    private static final byte[] NO_BODY = {};
+    private static final int LARGEST_PAGE = 500;
+
+    private final LedgerSettings settings;
+    private final ProviderContract contract;
+    private final SingleAttemptHttpClient http;
+
+    /** A gateway with its own connections and the default contract. */
+    public LedgerGateway(LedgerSettings settings) {
+        this(settings, UnaryOperator.identity());
+    }
+
+    /** The same, with {@code overrides} applied to the contract. */
+    public LedgerGateway(LedgerSettings settings, UnaryOperator<ProviderContract> overrides) {
+        this.settings = settings;
+        this.contract = overrides.apply(LedgerContract.with(settings));
+        this.http = new SingleAttemptHttpClient(settings.connectTimeout(), settings.readTimeout());
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return contract;
+    }
+
+    @Override
+    public String account() {
+        return settings.account();
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        // A refund of an unknown debit leaves a tombstone under its key, which would block the refund of that key.
+        if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
+            throw new IllegalArgumentException(
+                    "provider_payment_id must name a debit; this has the form of a refund's key");
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */
+    @Override
+    public String render(CallOrder order) {
+        LedgerPayment payment = LedgerPayment.of(order.providerPaymentId());
+        // Fields keep their insertion order, so the same order gives the same bytes.
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("ref_tx", payment.debitTx())
+                .put("account_id", payment.accountId())
+                .put("amount_minor", order.amount().minor())
+                .put("currency", order.amount().currency())
+                .toString();
+    }
+
+    @Override
+    public ProviderResult send(CallOrder order) {
+        String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        byte[] body = request.getBytes(StandardCharsets.UTF_8);
+        URI refunds = settings.at("refunds");
+        String key = order.providerKey().value();
+        HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", key);
+        return LedgerReplies.toSend(order, http.exchange(refund, "POST", body));
+    }
+
+    @Override
+    public ProviderResult lookUp(CallOrder order, Way way) {
+        return switch (way) {
+            // Our key is the ledger's own id of the entry.
+            case PROVIDER_ID, MERCHANT_REFERENCE ->
+                LedgerReplies.toLookUp(
+                        order,
+                        get(settings.at("transactions/" + order.providerKey().value())));
+            case LIST_BY_PAYMENT -> {
+                String debit = LedgerPayment.of(order.providerPaymentId()).debitTx();
+                String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
+                yield LedgerReplies.fromList(
+                        order,
+                        contract.lookup().maxRequests(),
+                        cursor -> get(settings.at(list
+                                + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
+                                        .orElse(""))));
+            }
+        };
+    }
+
+    @Override
+    public ProviderResult find(String providerRefundId) {
+        return isTxId(providerRefundId)
+                ? LedgerReplies.toFind(providerRefundId, get(settings.at("transactions/" + providerRefundId)))
+                : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
+    }
+
+    /** Reads the debit, and then lists its refunds. A debit that is missing, refused or of another wallet has captured nothing. */
+    @Override
+    public PaymentResult readPayment(PaymentQuery query) {
+        LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
+        Replied reply = get(settings.at("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
+        LedgerBody body = LedgerBody.of(reply == null ? "" : reply.body());
+        LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
+        if (debit == null
+                ? reply == null || reply.status() != 404 || !body.code().equals("not_found")
+                : !Money.isCurrency(debit.currency())) {
+            return unlisted(new PaymentRead.NoAnswer(LedgerReplies.unread(reply, body)));
+        }
+        if (debit == null
+                || !debit.op().equals("DEBIT")
+                || !debit.status().equals("OK")
+                || !debit.accountId().equals(payment.accountId())) {
+            return unlisted(
+                    new PaymentRead.Shown(new Money(0, query.amount().currency()), null, false, Refunds.EXPLAINED));
+        }
+        PaymentResult listed = ProviderGateway.super.readPayment(query);
+        if (!(listed.read() instanceof PaymentRead.Shown list)) {
+            return listed;
+        }
+        long shown = listed.refunds().stream()
+                .flatMap(event -> Stream.ofNullable(event.refund()))
+                .filter(refund -> refund.status() == ReportedRefund.Status.SUCCEEDED)
+                .flatMap(refund -> Stream.ofNullable(refund.amount()))
+                .mapToLong(Money::minor)
+                .sum();
+        Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : list.refunds();
+        return new PaymentResult(
+                new PaymentRead.Shown(debit.amount(), null, false, refunds), listed.refunds(), List.of());
+    }
+
+    private static PaymentResult unlisted(PaymentRead read) {
+        return new PaymentResult(read, List.of(), List.of());
+    }
+
+    static boolean isTxId(String text) {
+        return TX_ID.matcher(text).matches();
+    }
+
+    private HttpResult get(URI what) {
+        return http.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
+    }
+
+    // A resend has the same body but a new signature, because the ledger rejects a replayed signature.
+    private HttpRequest.Builder signed(URI address, Signable signable) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(address).header("Accept", "application/json, application/problem+json");
+        settings.signer().sign(signable).forEach(request::header);
+        return request;
+    }
+
+    /**
+     * A payment at the ledger. Its {@code provider_payment_id} is {@code <account_id>/<tx_id of the debit>}; neither part can contain
+     * a slash.
+     *
+     * @param accountId the wallet
+     * @param debitTx the key of the debit
+     */
+    public record LedgerPayment(String accountId, String debitTx) {
+
+        private static final Pattern FORM = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");
+
+        /** Parses a {@code provider_payment_id}. Throws {@link IllegalArgumentException} for another format. */
+        public static LedgerPayment of(String text) {
+            Matcher matcher = FORM.matcher(text);
+            if (!matcher.matches()) {
+                throw new IllegalArgumentException(
+                        "provider_payment_id of a ledger payment must be <account_id>/<tx_id of the debit>, not "
+                                + text);
+            }
+            return new LedgerPayment(matcher.group(1), matcher.group(2));
+        }
+
+        @Override
+        public String toString() {
+            return accountId + "/" + debitTx;
+        }
+    }
+}

@@ -1,0 +1,294 @@
+package dev.refundfence.provider.ledger;
+
+import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.Listing.ListedRefund;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the ledger's replies to outcomes.
+ *
+ * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}</b> are definite refusals here. With
+ * other providers such a status may be caused by our own earlier send. But the ledger replies with the one permanent entry under
+ * our key ({@code tx_id} is compared): if any copy of this request had moved money, that entry would be {@code OK}.
+ *
+ * <p><b>{@code OK} with {@code refunded_minor} 0</b> means that the debit had not arrived and is now cancelled. No money moved,
+ * so it is a refusal ({@code nothing_to_refund}), not a wrong amount.
+ *
+ * <p><b>A 422 about the request itself</b> is not stored, but it is a refusal too. It depends only on the request's bytes and the
+ * debit's account, currency and kind, which cannot change. The ledger checks for a stored entry first, so no earlier copy moved
+ * money. The exception is {@code idempotency_key_conflict}: another entry has our key, so the outcome is {@code Unknown} until a
+ * look-up shows it.
+ */
+final class LedgerReplies {
+
+    private static final Set<String> REFUSED_ENTRIES =
+            Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
+
+    private static final Set<String> SAY_MONEY_LEFT = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
+    private static final Set<String> REFUSED_REQUESTS = Set.of(
+            "ref_tx_invalid",
+            "currency_invalid",
+            "amount_invalid",
+            "account_unknown",
+            "account_mismatch",
+            "currency_mismatch");
+
+    // Excludes replayed_request, see ofRejected.
+    private static final Set<String> REJECTED_UNPROCESSED =
+            Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
+
+    private final CallOrder order;
+    private final NextAction action;
+
+    private LedgerReplies(CallOrder order, NextAction action) {
+        this.order = order;
+        this.action = action;
+    }
+
+    static ProviderResult toSend(CallOrder order, HttpResult http) {
+        return new LedgerReplies(order, NextAction.SEND).read(http);
+    }
+
+    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+        return new LedgerReplies(order, NextAction.RECONCILE).read(http);
+    }
+
+    /** A webhook or a list item is interpreted like the reply to a look-up. */
+    static ProviderOutcome toEvent(CallOrder order, LedgerBody event) {
+        return new LedgerReplies(order, NextAction.RECONCILE).ofEntry(event);
+    }
+
+    /** The entry in {@code body} as an event with that id; null if it is no readable entry. */
+    static @Nullable ProviderEvent report(String id, LedgerBody body) {
+        LedgerEntry entry = body.entry();
+        return entry == null
+                ? null
+                : new ProviderEvent(
+                        id,
+                        new ProviderEvent.About(entry.txId(), null),
+                        order -> toEvent(order, body),
+                        body.webhookReply(),
+                        reported(entry, body.eventTime()));
+    }
+
+    private static @Nullable ReportedRefund reported(LedgerEntry entry, @Nullable Instant madeBy) {
+        if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
+            return null;
+        }
+        ReportedRefund.Status status = switch (entry.status()) {
+            case "OK" -> entry.refundedMinor() == 0 ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
+            case "PENDING" -> ReportedRefund.Status.PENDING;
+            case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
+            default ->
+                REFUSED_ENTRIES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
+        };
+        long minor = status == ReportedRefund.Status.SUCCEEDED ? entry.refundedMinor() : entry.amountMinor();
+        String payment = entry.accountId() + "/" + entry.refTx();
+        return new ReportedRefund(
+                entry.txId(),
+                payment.length() <= ReportedRefund.LONGEST_ID ? List.of(payment) : List.of(),
+                Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
+                status,
+                madeBy);
+    }
+
+    /** Interprets the reply to a request for any refund by its id. */
+    static ProviderResult toFind(String id, HttpResult http) {
+        if (!(http instanceof Replied reply)) {
+            return new ProviderResult(new Unknown("no_reply"), null);
+        }
+        LedgerBody body = LedgerBody.of(reply.body());
+        return switch (reply.status()) {
+            case 200 -> {
+                // Debits and refunds share one range of ids.
+                LedgerEntry entry = body.entry();
+                yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
+                        ? new ProviderResult(new NotFound("as a refund"), null)
+                        : ProviderResult.found(id, report(id, body));
+            }
+            case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
+            default ->
+                new ProviderResult(
+                        reply.status() == 404 && body.code().equals("not_found")
+                                ? new NotFound("by its id")
+                                : unexplained(reply.status(), body),
+                        null);
+        };
+    }
+
+    /** Why a debit could not be read. {@code reply} is null if there was none. */
+    static NotSent unread(@Nullable Replied reply, LedgerBody body) {
+        return reply != null && ofRejected(reply, body) instanceof NotSent rejected
+                ? rejected
+                : new NotSent("the debit could not be read");
+    }
+
+    /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
+    static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+        return Listing.read(
+                order, maxRequests, fetch, body -> page(order, LedgerBody.of(body)), http -> toLookUp(order, http));
+    }
+
+    private static Listing.Page page(CallOrder order, LedgerBody body) {
+        List<LedgerBody> items = body.items();
+        if (items == null) {
+            return Listing.Page.unreadable(body.reply(200));
+        }
+        List<ListedRefund> refunds = new ArrayList<>();
+        for (LedgerBody item : items) {
+            LedgerEntry entry = item.entry();
+            if (entry == null || !Money.isCurrency(entry.currency())) {
+                return Listing.Page.unreadable(body.reply(200));
+            }
+            // An entry under another key is never our evidence, even if its id was recorded for our refund.
+            Reply evidence = entry.txId().equals(order.providerKey().value()) ? item.reply(200) : null;
+            refunds.add(new ListedRefund(
+                    entry.txId(),
+                    entry.txId(),
+                    entry.amount(),
+                    null,
+                    toEvent(order, item),
+                    evidence,
+                    report(entry.txId(), item)));
+        }
+        return new Listing.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
+    }
+
+    private ProviderResult read(HttpResult http) {
+        return switch (http) {
+            case NeverSent none -> new ProviderResult(new NotSent(none.why()), null);
+            case NoReply missing -> new ProviderResult(new Unknown(missing.why()), null);
+            case Replied reply -> {
+                LedgerBody body = LedgerBody.of(reply.body());
+                // The refusal does not say how much has left, and the debit may have taken nothing. Its list will tell.
+                PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
+                        ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
+                        : null;
+                yield new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint));
+            }
+        };
+    }
+
+    private ProviderOutcome outcome(Replied reply, LedgerBody body) {
+        return switch (reply.status()) {
+            case 200, 201, 202 -> ofEntry(body);
+            case 401, 403, 429 -> ofRejected(reply, body);
+            case 404 -> ofMissing(body);
+            case 422 -> ofRefusedRequest(body);
+            default -> unexplained(reply.status(), body);
+        };
+    }
+
+    /**
+     * Only a rejection by the ledger itself proves that nothing was booked. A proxy may have forwarded the request and rejected
+     * the reply, and {@code replayed_request} means that a copy of the request was accepted.
+     */
+    private static ProviderOutcome ofRejected(Replied reply, LedgerBody body) {
+        if (!REJECTED_UNPROCESSED.contains(body.code())) {
+            return unexplained(reply.status(), body);
+        }
+        return reply.status() == 429
+                ? new NotSent("rate_limited", reply.retryAfter())
+                : new NotSent(StopReason.CREDENTIALS_REFUSED);
+    }
+
+    /** Only the ledger's own code counts: a proxy's 404 says nothing about the entry. */
+    private ProviderOutcome ofMissing(LedgerBody body) {
+        boolean isFromLedger = action == NextAction.RECONCILE && body.code().equals("not_found");
+        return isFromLedger ? new NotFound("by our key") : unexplained(404, body);
+    }
+
+    private ProviderOutcome ofRefusedRequest(LedgerBody body) {
+        boolean refused = action == NextAction.SEND && REFUSED_REQUESTS.contains(body.code());
+        return refused ? new Declined(body.code()) : unexplained(422, body);
+    }
+
+    private ProviderOutcome ofEntry(LedgerBody body) {
+        LedgerEntry entry = body.entry();
+        if (entry == null) {
+            return new Unknown("unreadable_answer");
+        }
+        String difference = entry.differenceFrom(order);
+        if (!difference.isEmpty()) {
+            return new Mismatch(difference);
+        }
+        return switch (entry.status()) {
+            case "OK" -> ofBooked(entry);
+            case "PENDING" -> new Pending(entry.txId(), "pending");
+            case "FAILED", "RETURNED" -> ofEndedEntry(entry);
+            default ->
+                REFUSED_ENTRIES.contains(entry.status())
+                        ? ofRefusedEntry(entry)
+                        : new Unknown("unknown_status_" + Bounded.code(entry.status()));
+        };
+    }
+
+    private ProviderOutcome ofBooked(LedgerEntry entry) {
+        if (entry.refundedMinor() == 0) {
+            return nothingMoved(entry, "nothing_to_refund");
+        }
+        return entry.refundedMinor() == entry.amountMinor() ? new Succeeded(entry.txId()) : contradiction(entry);
+    }
+
+    private ProviderOutcome ofRefusedEntry(LedgerEntry entry) {
+        return entry.refundedMinor() == 0 ? nothingMoved(entry, code(entry)) : contradiction(entry);
+    }
+
+    /** The ledger had accepted this refund, so it is Failed and not Declined, even in the reply to a resend. */
+    private static ProviderOutcome ofEndedEntry(LedgerEntry entry) {
+        return entry.refundedMinor() == 0 ? new Failed(entry.txId(), code(entry)) : contradiction(entry);
+    }
+
+    /** For an entry whose refunded amount contradicts its status. */
+    private static Mismatch contradiction(LedgerEntry entry) {
+        return new Mismatch("refunded_minor " + entry.refundedMinor());
+    }
+
+    private static String code(LedgerEntry entry) {
+        return entry.status().toLowerCase(Locale.ROOT);
+    }
+
+    /** In reply to a send this declines the request; in a look-up it means that our refund failed. */
+    private ProviderOutcome nothingMoved(LedgerEntry entry, String code) {
+        return switch (action) {
+            case SEND -> new Declined(code);
+            case RECONCILE -> new Failed(entry.txId(), code);
+        };
+    }
+
+    private static Unknown unexplained(int status, LedgerBody body) {
+        String code = body.code();
+        return new Unknown("http_" + status + (code.isEmpty() ? "" : "_" + code));
+    }
+}

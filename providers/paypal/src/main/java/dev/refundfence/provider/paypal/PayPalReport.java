@@ -1,0 +1,111 @@
+package dev.refundfence.provider.paypal;
+
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.Report;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * PayPal's settlement report (STL). The first cell of a row is its type: SH starts an account's section, CH names the
+ * columns, SB is a transaction, and FF ends the file with the number of SB rows.
+ */
+public final class PayPalReport extends Report {
+
+    private static final Columns COLUMNS = new Columns(
+            List.of(
+                    "transaction id",
+                    "paypal reference id",
+                    "transaction event code",
+                    "transaction completion date",
+                    "transaction debit or credit",
+                    "gross transaction amount",
+                    "gross transaction currency"),
+            List.of("invoice id", "custom field"));
+
+    private boolean hasColumns;
+    private long transactions;
+    private @Nullable String footerCount;
+
+    public PayPalReport(CsvFile csv, String account) {
+        super(csv, account);
+    }
+
+    @Override
+    protected @Nullable SettlementLine read(CsvRow row) {
+        switch (row.cell(0)) {
+            case "SB" -> {
+                transactions++;
+                return hasColumns ? transaction(row) : null;
+            }
+            case "SH" -> {
+                requireAccount(row.cell(3));
+                covers(Fields.time("the period's start", row.cell(1), ZoneOffset.UTC));
+                covers(Fields.time("the period's end", row.cell(2), ZoneOffset.UTC));
+            }
+            case "CH" -> {
+                csv.useAsHeader(row);
+                requireColumns(COLUMNS, "Bring the settlement report (STL)");
+                if (csv.header().contains("transactional status")) {
+                    throw new IllegalArgumentException(
+                            "these are the columns of the transaction detail report (TRR); bring the settlement report (STL)");
+                }
+                hasColumns = true;
+            }
+            case "FF" -> footerCount = row.cell(1);
+            case "FH", "SF", "SC", "RF", "RC" -> {}
+            default ->
+                throw new IllegalArgumentException("it begins with " + Fields.quoted(row.cell(0))
+                        + ", which no row at this place of the report does");
+        }
+        return null;
+    }
+
+    private @Nullable SettlementLine transaction(CsvRow row) {
+        String event = row.text("transaction event code") + " " + row.text("transaction debit or credit");
+        // T1107 CR is a refund that we received. The rows T0200 of a conversion only move money between our balances.
+        Status status = switch (event) {
+            case "T1107 DR" -> Status.SUCCEEDED;
+            case "T1100 CR" -> Status.RETURNED;
+            case "T1201 DR", "T1106 DR" -> Status.CHARGEBACK;
+            case "T1202 CR" -> Status.CHARGEBACK_REVERSED;
+            default -> null;
+        };
+        if (status == null) {
+            return null;
+        }
+        // A debit names its payment, and a credit the transaction that it undoes.
+        boolean isDebit = event.endsWith("DR");
+        return new SettlementLine(
+                row.number(),
+                status.isOfDispute() ? null : Fields.key(row, "invoice id", "custom field"),
+                Fields.id(row, isDebit ? "transaction id" : "paypal reference id"),
+                Fields.hundredths(row, "gross transaction amount", "gross transaction currency"),
+                status,
+                isDebit ? Fields.ids(row, "paypal reference id") : List.of(),
+                Fields.id(row, "transaction id"),
+                false,
+                Fields.time(row, "transaction completion date", ZoneOffset.UTC));
+    }
+
+    @Override
+    @Nullable
+    public String end() {
+        if (footerCount == null) {
+            throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
+        }
+        if (!footerCount.matches("0*" + transactions)) {
+            throw new IllegalArgumentException("its last row counts " + Fields.quoted(footerCount)
+                    + " transactions, and it has " + transactions + ". Download it again");
+        }
+        if (!hasColumns && transactions > 0) {
+            throw new IllegalArgumentException("the row CH, which names the columns, is missing. Download it again");
+        }
+        return null;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.core.Money;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Converts amounts to and from Stripe's smallest unit, which differs from ISO 4217 for a few currencies. Nothing is rounded. */
+final class StripeAmounts {
+
+    /** Currencies for which Stripe accepts fewer decimals than ISO 4217 has: the digits beyond them must be zero. */
+    static final Map<String, Integer> COARSER_THAN_ISO =
+            Map.of("BHD", 2, "JOD", 2, "KWD", 2, "OMR", 2, "TND", 2, "MGA", 0);
+
+    // Currencies that Stripe writes with other decimals than ISO 4217. ISK and UGX have none, but are written with two.
+    private static final Map<String, Integer> WRITTEN_WITH = Map.of("ISK", 2, "UGX", 2, "MGA", 0);
+
+    private StripeAmounts() {}
+
+    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe cannot express it. */
+    static long toWire(Money amount) {
+        try {
+            return BigDecimal.valueOf(amount.minor(), iso(amount.currency()))
+                    .movePointRight(written(amount.currency()))
+                    .longValueExact();
+        } catch (ArithmeticException inexact) {
+            throw new IllegalArgumentException("Stripe cannot express " + amount, inexact);
+        }
+    }
+
+    /** The amount in our unit; null if the currency is unknown or the amount is inexact. {@code code}: upper or lower case. */
+    static @Nullable Money fromWire(long wire, String code) {
+        String currency = code.toUpperCase(Locale.ROOT);
+        if (!Money.isCurrency(currency)) {
+            return null;
+        }
+        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(iso(currency));
+        try {
+            return new Money(minor.longValueExact(), currency);
+        } catch (ArithmeticException inexact) {
+            // A fraction of a minor unit cannot be one of our refunds.
+            return null;
+        }
+    }
+
+    private static int written(String currency) {
+        return WRITTEN_WITH.getOrDefault(currency, iso(currency));
+    }
+
+    private static int iso(String currency) {
+        return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+    }
+}

@@ -1,0 +1,350 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that take several requests about one payment intent.
+ *
+ * <p>Before API version 2025-03-31, a partial capture records the released rest as the payment's first refund, although it moves no
+ * money. {@link #kindOf} tells it from a real refund.
+ */
+final class StripePayments {
+
+    private static final String CHARGE = "latest_charge";
+    private static final String RELEASED_REST = "partial_capture_reversal";
+    private static final int LARGEST_PAGE = 100;
+
+    private final String paymentId;
+    private final Function<String, HttpResult> get;
+    private final int maxPages;
+    private final List<StripeBody> listed = new ArrayList<>();
+    private final List<Dispute> disputes = new ArrayList<>();
+
+    private enum Kind {
+        REFUND,
+        RELEASED,
+        /** It looks like the released rest, and has no balance transaction that could prove it. */
+        PRESUMABLY_RELEASED,
+        /** A request that would tell got no answer this time. */
+        UNANSWERED
+    }
+
+    private StripePayments(String paymentId, Function<String, HttpResult> get, int maxPages) {
+        this.paymentId = paymentId;
+        this.get = get;
+        this.maxPages = maxPages;
+    }
+
+    /**
+     * Reads the payment intent with its charge. That is one request. The disputes are listed only if the charge has had one, and
+     * the refunds unless their total is the known one and cannot include a released rest. {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     */
+    static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
+        StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
+        PaymentRead read;
+        try {
+            read = payment.read(query);
+        } catch (NoAnswerException missing) {
+            read = new PaymentRead.NoAnswer(missing.notSent);
+        }
+        // These reports have no hints, because a hint asks for this very read.
+        List<ProviderEvent> refunds = payment.listed.stream()
+                .map(item -> Objects.requireNonNull(StripeReplies.report(item.string("id"), item, null)))
+                .toList();
+        return new PaymentResult(read, refunds, payment.disputes);
+    }
+
+    /** Looks up any refund by a valid id.  */
+    static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
+        HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
+        ProviderResult result = StripeReplies.toFind(id, http);
+        if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
+            return result;
+        }
+        StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
+        Kind kind = new StripePayments(refund.paymentIntent(), get, maxPages).askKindOf(refund, false);
+        return switch (kind) {
+            case REFUND -> result;
+            case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
+            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null);
+            // Its hint counts meanwhile. Confirming it would make a released rest a refund for good.
+            case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
+        };
+    }
+
+    /** Looks our refund up in the payment's list. Requests that the list leaves over serve to keep a released rest out of the reports. */
+    static ProviderResult lookUp(CallOrder order, int maxRequests, Function<String, HttpResult> get) {
+        List<HttpResult> replies = new ArrayList<>();
+        Function<String, HttpResult> limited = path -> {
+            if (replies.size() == maxRequests) {
+                return new NeverSent("too_many_requests");
+            }
+            replies.add(get.apply(path));
+            return replies.getLast();
+        };
+        StripePayments payment = new StripePayments(order.providerPaymentId(), limited, maxRequests);
+        ProviderResult result =
+                StripeReplies.fromList(order, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
+        if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
+            return result;
+        }
+        StripeBody page = StripeBody.of(reply.body());
+        List<StripeBody> items = page.items();
+        StripeEntry oldest =
+                items == null || items.isEmpty() ? null : items.getLast().entry();
+        Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.askKindOf(oldest, true);
+        if (oldest == null || kind == Kind.REFUND || kind == Kind.UNANSWERED) {
+            return result;
+        }
+        List<ProviderEvent> others = result.reports().stream()
+                .filter(report -> !report.id().equals(oldest.id()))
+                .toList();
+        return new ProviderResult(result.outcome(), result.reply(), others);
+    }
+
+    private PaymentRead read(PaymentQuery query) throws NoAnswerException {
+        StripeBody intent = fetchIntent();
+        Money captured =
+                required(StripeAmounts.fromWire(required(intent.number("amount_received")), intent.string("currency")));
+        // Amounts in another currency than ours would close the payment's whole balance, so nothing more is read.
+        if (captured.minor() == 0 || !captured.currency().equals(query.amount().currency())) {
+            return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
+        }
+        StripeBody charge = intent.object(CHARGE);
+        long refunded = required(charge.number("amount_refunded"));
+        require(charge.number("amount") != null && charge.number("amount_captured") != null);
+        if (required(charge.flag("disputed"))) {
+            listDisputes();
+        }
+        Money total = StripeAmounts.fromWire(refunded, captured.currency());
+        Long ours = query.knownRefundedMinor();
+        // The total of a partial capture may include the released rest.
+        boolean known =
+                ours != null && total != null && total.minor() == ours && (ours == 0 || charge.uncaptured() == 0);
+        return new PaymentRead.Shown(
+                captured,
+                intent.idIn("transfer_data", "destination").isEmpty()
+                        ? null
+                        : "it is a Connect destination charge: the seller would keep the money, and the refund would be"
+                                + " paid from our own balance",
+                disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
+                known ? Refunds.EXPLAINED : explain(query, refunded, charge));
+    }
+
+    // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
+    private void listDisputes() throws NoAnswerException {
+        StripeBody page = fetch(listOf("/v1/disputes"), "Disputes");
+        List<StripeBody> items = required(page.items());
+        require(page.isLastPage() && !items.isEmpty());
+        for (StripeBody item : items) {
+            Dispute dispute = required(item.dispute(null));
+            if (!item.isInquiry()) {
+                disputes.add(dispute);
+            }
+        }
+    }
+
+    /** {@code refunded} is in Stripe's unit. Leaves the refunds in {@link #listed}, without a released rest. */
+    private Refunds explain(PaymentQuery query, long refunded, StripeBody charge) throws NoAnswerException {
+        boolean complete = listRefunds();
+        List<StripeEntry> entries = listed.stream()
+                .map(item -> Objects.requireNonNull(item.entry()))
+                .toList();
+        Kind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : Kind.REFUND;
+        if (oldest != Kind.REFUND) {
+            listed.removeLast();
+        }
+        ProviderKey key = query.key();
+        if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
+            return Refunds.INCLUDE_THIS_ONE;
+        }
+        boolean mayBeThisDebt =
+                oldest == Kind.PRESUMABLY_RELEASED && mayCover(entries.getLast().amount(), query);
+        // The list is newer than the total, so it may hold more. A failed refund could hide one that it lacks so far.
+        long shown = entries.stream()
+                .filter(entry -> entry.state() != ReportedRefund.Status.FAILED)
+                .mapToLong(StripeEntry::wireAmount)
+                .sum();
+        return complete && !mayBeThisDebt && shown >= refunded ? Refunds.EXPLAINED : Refunds.UNEXPLAINED;
+    }
+
+    // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.
+    private static boolean mayCover(@Nullable Money entry, PaymentQuery query) {
+        return query.amount().equals(entry)
+                || (query.key() == null
+                        && entry != null
+                        && query.amount().minor() > 0
+                        && entry.minor() > query.amount().minor());
+    }
+
+    /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
+    private boolean listRefunds() throws NoAnswerException {
+        Optional<String> last = Optional.empty();
+        for (int pages = 0; pages < maxPages; pages++) {
+            StripeBody page = fetch(refundsAfter(last), "Refunds");
+            for (StripeBody item : required(page.items())) {
+                last = Optional.of(required(item.entry()).id());
+                listed.add(item);
+            }
+            if (page.isLastPage()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** As {@link #kindOf}, but reads the charge first. */
+    private Kind askKindOf(StripeEntry refund, boolean knownAsOldest) {
+        if (isCertainlyRefund(refund) || !StripeRequest.isPaymentIntent(paymentId)) {
+            return Kind.REFUND;
+        }
+        try {
+            return kindOf(refund, fetchIntent().object(CHARGE), knownAsOldest);
+        } catch (NoAnswerException missing) {
+            return missing.notSent.reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
+        }
+    }
+
+    private Kind kindOf(StripeEntry refund, StripeBody charge, boolean knownAsOldest) throws NoAnswerException {
+        if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
+            return Kind.REFUND;
+        }
+        if (refund.wireAmount() > required(charge.number("amount_captured"))) {
+            return Kind.RELEASED;
+        }
+        if (!knownAsOldest && !isOldest(refund)) {
+            return Kind.REFUND;
+        }
+        if (refund.balanceTransaction().isEmpty()) {
+            return refund.state() == ReportedRefund.Status.PENDING ? Kind.REFUND : Kind.PRESUMABLY_RELEASED;
+        }
+        // Counting a refund too many holds money back. Counting one too few could pay twice.
+        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
+    }
+
+    private static boolean isCertainlyRefund(StripeEntry refund) {
+        return refund.providerKey() != null || refund.state() == ReportedRefund.Status.FAILED;
+    }
+
+    private boolean isOldest(StripeEntry refund) throws NoAnswerException {
+        return listRefunds()
+                && !listed.isEmpty()
+                && listed.getLast().string("id").equals(refund.id());
+    }
+
+    /** Empty if Stripe will not tell. The permission for this request is optional, so the entry then counts as a refund. */
+    private String reportingCategory(String transaction) throws NoAnswerException {
+        if (!StripeBody.ID.matcher(transaction).matches()) {
+            return "";
+        }
+        try {
+            return fetch("/v1/balance_transactions/" + transaction, "Balance").string("reporting_category");
+        } catch (NoAnswerException missing) {
+            if (missing.notSent.reason() == StopReason.UNREACHABLE) {
+                throw missing;
+            }
+            return "";
+        }
+    }
+
+    private StripeBody fetchIntent() throws NoAnswerException {
+        StripeBody intent =
+                fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
+        require(intent.string("id").equals(paymentId));
+        return intent;
+    }
+
+    private String refundsAfter(Optional<String> last) {
+        return listOf(StripeGateway.REFUNDS)
+                + last.map(id -> "&starting_after=" + id).orElse("");
+    }
+
+    private String listOf(String path) {
+        return path + "?payment_intent=" + paymentId + "&limit=" + LARGEST_PAGE;
+    }
+
+    /** {@code resources}: what a restricted key must be allowed to read for this request. */
+    private StripeBody fetch(String path, String resources) throws NoAnswerException {
+        return switch (get.apply(path)) {
+            case NeverSent none -> throw new NoAnswerException(unread(none.why()));
+            case NoReply missing -> throw new NoAnswerException(unread(missing.why()));
+            case Replied reply when reply.status() == 200 -> StripeBody.of(reply.body());
+            case Replied reply -> throw new NoAnswerException(refusal(reply, resources));
+        };
+    }
+
+    private static NotSent refusal(Replied reply, String resources) {
+        StripeBody body = StripeBody.of(reply.body());
+        int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
+        if (status == 401) {
+            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+        }
+        if (status == 403) {
+            return new NotSent(
+                    StopReason.CREDENTIALS_REFUSED,
+                    "permission_missing: the API key needs read access to " + resources,
+                    null);
+        }
+        if (status == 404 && body.string("error", "code").equals("resource_missing")) {
+            return new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND,
+                    "Stripe does not know the payment; its id is wrong, or the API key is of another account",
+                    null);
+        }
+        return new NotSent(unread("http_" + reply.status()).why(), reply.retryAfter());
+    }
+
+    private static NotSent unread(String why) {
+        return new NotSent("the payment could not be read: " + why);
+    }
+
+    private static void require(boolean readable) throws NoAnswerException {
+        if (!readable) {
+            throw new NoAnswerException(unread("unreadable_answer"));
+        }
+    }
+
+    private static <T> T required(@Nullable T field) throws NoAnswerException {
+        require(field != null);
+        return Objects.requireNonNull(field);
+    }
+
+    /** Ends the read at the first request that has no usable reply. */
+    private static final class NoAnswerException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient NotSent notSent;
+
+        NoAnswerException(NotSent notSent) {
+            super(notSent.why());
+            this.notSent = notSent;
+        }
+    }
+}

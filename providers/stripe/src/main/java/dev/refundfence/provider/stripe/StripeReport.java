@@ -1,0 +1,116 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.Report;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Stripe's itemized payout reconciliation report and its itemized balance report, which share these columns. */
+public final class StripeReport extends Report {
+
+    private static final String KEY = "refund_metadata[provider_key]";
+    private static final Columns COLUMNS = new Columns(
+            List.of("reporting_category", "source_id", "gross", "currency"),
+            List.of(
+                    "balance_transaction_id",
+                    "created_utc",
+                    "created",
+                    "customer_facing_amount",
+                    "customer_facing_currency",
+                    "payment_intent_id",
+                    "charge_id",
+                    "account_id",
+                    KEY));
+
+    // Of all rows so far, by currency in small letters; under the empty name, of all currencies.
+    private final Map<String, BigDecimal> gross = new HashMap<>();
+
+    public StripeReport(CsvFile csv, String account) {
+        super(csv, account);
+        requireColumns(COLUMNS, "In Stripe's dashboard, download the itemized report with all columns");
+    }
+
+    @Override
+    protected @Nullable SettlementLine read(CsvRow row) {
+        requireAccount(row.text("account_id"));
+        // "created" is in the time zone that was chosen for the download, which the file does not name.
+        String created = row.optional("created_utc") == null ? "created" : "created_utc";
+        Instant at = row.optional(created) == null ? null : Fields.time(row, created, ZoneOffset.UTC);
+        if (at != null) {
+            covers(at);
+        }
+        String currency = row.text("currency").toLowerCase(Locale.ROOT);
+        if (Fields.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
+            BigDecimal amount = new BigDecimal(row.text("gross"));
+            gross.merge(currency, amount, BigDecimal::add);
+            gross.merge("", amount, BigDecimal::add);
+        }
+        return switch (row.text("reporting_category")) {
+            case "refund" -> line(row, Status.SUCCEEDED, at);
+            case "refund_failure" -> line(row, Status.RETURNED, at);
+            case "dispute" -> line(row, Status.CHARGEBACK, at);
+            case "dispute_reversal" -> line(row, Status.CHARGEBACK_REVERSED, at);
+            default -> null;
+        };
+    }
+
+    @Override
+    protected void checkTotals(CsvRow row) {
+        String total = row.cell(csv.header().indexOf("gross"));
+        BigDecimal sum = gross.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
+        if (sum != null && Fields.isDecimal(total) && sum.compareTo(new BigDecimal(total)) != 0) {
+            throw new IllegalArgumentException("the total of gross is " + total + ", and the rows above add up to "
+                    + sum.toPlainString() + ": rows are missing or were changed. Download it again");
+        }
+    }
+
+    private @Nullable SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
+        boolean ofDispute = status.isOfDispute();
+        // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
+        if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
+            return null;
+        }
+        Money settled = Fields.decimal(row, "gross", "currency");
+        if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
+            throw Fields.wrong(
+                    row,
+                    "gross",
+                    ofDispute
+                            ? "negative for a dispute and positive for a dispute_reversal"
+                            : "negative for a refund and positive for a refund_failure");
+        }
+        String id = Fields.id(row, "source_id");
+        // An id of the other kind would count as a second payout, which no report of Stripe corrects.
+        if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
+            throw Fields.wrong(
+                    row,
+                    "source_id",
+                    ofDispute ? "a dispute's id, not a refund's" : "a refund's id, which begins with re_ or pyr_");
+        }
+        // A charge's id alone would make the dispute look like that of somebody else's payment.
+        boolean namesNoPayment = ofDispute && !csv.header().contains("payment_intent_id");
+        boolean onlySettled = row.optional("customer_facing_amount") == null;
+        return new SettlementLine(
+                row.number(),
+                ofDispute ? null : Fields.key(row, KEY),
+                id,
+                onlySettled ? settled : Fields.decimal(row, "customer_facing_amount", "customer_facing_currency"),
+                status,
+                namesNoPayment ? List.of() : Fields.ids(row, "payment_intent_id", "charge_id"),
+                String.join("", Fields.ids(row, "balance_transaction_id")),
+                onlySettled,
+                at);
+    }
+}

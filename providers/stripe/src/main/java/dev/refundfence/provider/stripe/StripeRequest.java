@@ -1,0 +1,82 @@
+package dev.refundfence.provider.stripe;
+
+import com.stripe.Stripe;
+import com.stripe.net.FormEncoder;
+import com.stripe.param.RefundCreateParams;
+import dev.refundfence.provider.CallOrder;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after
+ * a library update, because Stripe rejects different parameters under the same key.
+ *
+ * @param version the API version
+ * @param form the body
+ */
+record StripeRequest(String version, String form) {
+
+    /** The metadata field for our provider key. */
+    static final String PROVIDER_KEY = "provider_key";
+
+    static final String OPERATION_KEY = "operation_key";
+
+    private static final Pattern PAYMENT_INTENT = Pattern.compile("pi_[A-Za-z0-9_]{1,250}");
+    private static final String VERSION = "Stripe-Version: ";
+    private static final String END_OF_HEAD = "\n\n";
+    private static final Pattern STORED =
+            Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
+
+    /** Always sets the amount: without one, Stripe refunds whatever is left. */
+    static StripeRequest of(CallOrder order) {
+        requirePaymentIntent(order.providerPaymentId());
+        RefundCreateParams.Builder refund = RefundCreateParams.builder()
+                .setPaymentIntent(order.providerPaymentId())
+                .setAmount(StripeAmounts.toWire(order.amount()))
+                .putMetadata(PROVIDER_KEY, order.providerKey().value())
+                .putMetadata(OPERATION_KEY, order.key().operationKey().value());
+        return new StripeRequest(
+                Stripe.API_VERSION, FormEncoder.createQueryString(refund.build().toMap()));
+    }
+
+    /** Reads what {@link #toString} wrote. */
+    static StripeRequest parse(String stored) {
+        int end = stored.indexOf(END_OF_HEAD);
+        if (!stored.startsWith(VERSION) || end < 0) {
+            throw new IllegalArgumentException("sent_request is no request to Stripe");
+        }
+        return new StripeRequest(stored.substring(VERSION.length(), end), stored.substring(end + END_OF_HEAD.length()));
+    }
+
+    /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between library releases. */
+    boolean hasSameParameters(String stored) {
+        Matcher other = STORED.matcher(stored);
+        return other.matches() && parameters(other.group(1)).equals(parameters(form));
+    }
+
+    private static List<String> parameters(String form) {
+        return Stream.of(form.split("&", -1)).sorted().toList();
+    }
+
+    @Override
+    public String toString() {
+        return VERSION + version + END_OF_HEAD + form;
+    }
+
+    /**
+     * Throws {@link IllegalArgumentException} for any other id. If a charge's id were taken too, one payment could be registered twice,
+     * with two owners and two balances.
+     */
+    static void requirePaymentIntent(String id) {
+        if (!isPaymentIntent(id)) {
+            throw new IllegalArgumentException(
+                    "provider_payment_id of a Stripe payment must be its payment intent (pi_…), not " + id);
+        }
+    }
+
+    static boolean isPaymentIntent(String id) {
+        return PAYMENT_INTENT.matcher(id).matches();
+    }
+}

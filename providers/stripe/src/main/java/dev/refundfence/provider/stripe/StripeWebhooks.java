@@ -1,0 +1,160 @@
+package dev.refundfence.provider.stripe;
+
+import com.stripe.exception.SignatureVerificationException;
+import com.stripe.net.Webhook;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderEvent.About;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.WebhookReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads Stripe's webhooks. Stripe's library only verifies the signature. The event is parsed here, so that an endpoint may use a
+ * newer API version than the library.
+ */
+public final class StripeWebhooks implements WebhookReader {
+
+    /** How far the signature's time may be from ours, in both directions. */
+    static final long TOLERANCE_SECONDS = Webhook.DEFAULT_TOLERANCE;
+
+    private static final String SIGNATURE = "stripe-signature";
+
+    // The library does not validate the header's format, and throws on some malformed ones.
+    // The group is possessive, because a greedy one takes stack for each repetition.
+    private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
+
+    private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
+
+    private final String account;
+    private final List<String> secrets;
+    private final Clock clock;
+
+    /**
+     * A reader that accepts any of these secrets.
+     *
+     * @param account as in {@link StripeSettings}; events of another account or mode are ignored
+     * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
+     * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
+     */
+    public StripeWebhooks(String account, List<String> secrets) {
+        this(account, secrets, Clock.systemUTC());
+    }
+
+    StripeWebhooks(String account, List<String> secrets, Clock clock) {
+        if (secrets.isEmpty()
+                || !secrets.stream().allMatch(secret -> SECRET.matcher(secret).matches())) {
+            throw new IllegalArgumentException("must be signing secrets of Stripe's webhook endpoints, whsec_…");
+        }
+        this.account = account;
+        this.secrets = List.copyOf(secrets);
+        this.clock = clock;
+    }
+
+    @Override
+    public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
+        String text;
+        try {
+            // Decode strictly: otherwise different bytes could give the same text and pass verification.
+            text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(body))
+                    .toString();
+        } catch (CharacterCodingException noText) {
+            return new Forged("not UTF-8");
+        }
+        String header = String.join(",", headers.getOrDefault(SIGNATURE, List.of()));
+        Matcher signed = SIGNED.matcher(header);
+        if (!signed.matches()) {
+            return new Forged("no signature");
+        }
+        // The library rejects old timestamps, but accepts any in the future.
+        if (Long.parseLong(signed.group(1)) > clock.instant().getEpochSecond() + TOLERANCE_SECONDS) {
+            return new Forged("signed in the future");
+        }
+        return secrets.stream().anyMatch(secret -> isSignedWith(secret, header, text))
+                ? StripeEvents.read(account, text)
+                : new Forged("signature or time is wrong");
+    }
+
+    private boolean isSignedWith(String secret, String header, String text) {
+        try {
+            return Webhook.Signature.verifyHeader(text, header, secret, TOLERANCE_SECONDS, clock);
+        } catch (SignatureVerificationException wrong) {
+            return false;
+        }
+    }
+
+    /** Parses an authenticated Stripe event, snapshot or thin. */
+    static final class StripeEvents {
+        private StripeEvents() {}
+
+        static WebhookMessage read(String account, String text) {
+            StripeBody event = StripeBody.of(text);
+            if (isOfAnotherAccount(event, account)) {
+                return new WebhookMessage.Ignored();
+            }
+            String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
+            String type = event.string("type").replaceFirst("^v1\\.", "");
+            StripeBody object = event.ofEvent();
+            if (type.startsWith("charge.dispute.")) {
+                return object.isInquiry() ? new WebhookMessage.Ignored() : ofDispute(id, event);
+            }
+            boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund.");
+            PaymentHint hint = object.hint();
+            ProviderEvent refund = StripeReplies.report(id, object.refund(), hint);
+            if (refund != null && (aboutRefund || type.equals("charge.refunded"))) {
+                return new Authentic(refund);
+            }
+            if (hint != null && !hint.providerPaymentIds().isEmpty()) {
+                return new WebhookMessage.Hinted(hint);
+            }
+            if (!aboutRefund) {
+                return new WebhookMessage.Ignored();
+            }
+            String relatedId = event.string("related_object", "id");
+            return isId(relatedId)
+                    ? new Authentic(ProviderEvent.changed(id, relatedId))
+                    : unreadable(id, event, "unreadable_event");
+        }
+
+        private static WebhookMessage ofDispute(String id, StripeBody event) {
+            StripeBody object = event.ofEvent();
+            Dispute dispute = object.dispute(event.madeAt());
+            if (dispute != null) {
+                return new WebhookMessage.Disputed(dispute);
+            }
+            return object.paymentIds().isEmpty()
+                    ? unreadable(id, event, "unreadable_dispute")
+                    : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
+        }
+
+        // A Connect endpoint gets the sellers' events, and those of both modes. Our key finds none of their objects.
+        private static boolean isOfAnotherAccount(StripeBody event, String account) {
+            String named = event.string("account");
+            Boolean live = event.flag("livemode");
+            return (!named.isEmpty() && !account.startsWith(named + "/"))
+                    || (live != null && !account.endsWith(live ? "/live" : "/test"));
+        }
+
+        private static WebhookMessage unreadable(String id, StripeBody event, String why) {
+            return new Authentic(new ProviderEvent(id, About.NONE, order -> new Unknown(why), event.reply(why)));
+        }
+
+        private static boolean isId(String text) {
+            return StripeBody.ID.matcher(text).matches();
+        }
+    }
+}

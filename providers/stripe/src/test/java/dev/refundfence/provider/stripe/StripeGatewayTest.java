@@ -1,0 +1,241 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.known;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static dev.refundfence.provider.testkit.RawServer.answering;
+import static dev.refundfence.provider.testkit.RawServer.silence;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.stripe.Stripe;
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiConnectionException;
+import com.stripe.net.ApiResource.RequestMethod;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.testkit.RawServer;
+import dev.refundfence.provider.testkit.RawServer.Reaction;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the library sends for us, how often, and where it looks for a refund. */
+@Timeout(30)
+class StripeGatewayTest {
+
+    private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
+    private static final String FORM = "amount=1500&metadata[operation_key]=refund-1&metadata[provider_key]="
+            + PROVIDER_KEY + "&payment_intent=pi_1";
+
+    private static StripeGateway gateway(URI address) {
+        return new StripeGateway(new StripeSettings(address, "acct_1/test", "sk_test_secret"));
+    }
+
+    @Test
+    void the_request_names_the_version_the_payment_the_amount_and_our_keys() {
+        String request = gateway(UNREACHABLE).render(order(null));
+
+        assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
+        assertThat(request.substring(request.indexOf("\n\n") + 2).split("&"))
+                .containsExactlyInAnyOrder(FORM.split("&"));
+        assertThat(gateway(UNREACHABLE).render(order("pi_1", new Money(2790, "ISK"), null)))
+                .contains("amount=279000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "pi_", "ch_1", "py_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
+    void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> gateway(UNREACHABLE).render(order(payment, new Money(1, "EUR"), null)))
+                .withMessageContaining("provider_payment_id");
+    }
+
+    @Test
+    void a_resend_is_what_was_stored_to_the_byte_and_under_its_version() throws IOException {
+        try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
+            gateway(server.address()).send(order("Stripe-Version: 2020-08-27\n\nas=it&was=then"));
+
+            assertThat(server.requests())
+                    .singleElement()
+                    .asString()
+                    .startsWith("POST /v1/refunds HTTP/1.1\r\n")
+                    .contains("Authorization: Bearer sk_test_secret\r\n", "Idempotency-Key: " + PROVIDER_KEY + "\r\n")
+                    .containsOnlyOnce("Stripe-Version: 2020-08-27\r\n")
+                    .doesNotContain("X-Stripe-Client", Stripe.API_VERSION)
+                    .endsWith("\r\n\r\nas=it&was=then");
+        }
+    }
+
+    @Test
+    void a_connection_that_closes_without_an_answer_carried_one_request() throws IOException {
+        assertThat(requestsOf(silence())).hasSize(2);
+    }
+
+    @Test
+    void an_answer_that_asks_the_library_to_repeat_is_not_obeyed() throws IOException {
+        for (int status : List.of(409, 429, 500, 503)) {
+            assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
+                    .hasSize(2);
+        }
+    }
+
+    /** Shows why we replace the library's HTTP client: even with retries off, it sends this request twice. */
+    @Test
+    void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
+        try (RawServer server = new RawServer(silence())) {
+            StripeClient alone = StripeClient.builder()
+                    .setMaxNetworkRetries(0)
+                    .setApiKey("sk_test_secret")
+                    .setApiBase(server.address().toString())
+                    .build();
+
+            assertThatExceptionOfType(ApiConnectionException.class)
+                    .isThrownBy(() -> alone.rawRequest(RequestMethod.POST, "/v1/refunds", "amount=1500"));
+            assertThat(server.requests()).hasSize(2);
+        }
+    }
+
+    /** Of one send and one look-up. */
+    private static List<String> requestsOf(Reaction reaction) throws IOException {
+        RawServer server = new RawServer(reaction);
+        StripeGateway gateway = gateway(server.address());
+        ProviderOutcome sent = gateway.send(order(gateway.render(order(null)))).outcome();
+        ProviderOutcome lookedUp =
+                gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).outcome();
+        server.close();
+
+        assertThat(List.of(sent, lookedUp))
+                .doesNotHaveAnyElementsOfTypes(Succeeded.class, ProviderOutcome.Failed.class);
+        return server.requests();
+    }
+
+    @Test
+    void a_refund_whose_id_is_known_is_asked_for_by_it() throws IOException {
+        try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
+            assertThat(gateway(server.address())
+                            .lookUp(known("re_1"), Way.PROVIDER_ID)
+                            .outcome())
+                    .isEqualTo(new Succeeded("re_1"));
+            assertThat(server.requests()).singleElement().asString().startsWith("GET /v1/refunds/re_1 HTTP/1.1\r\n");
+        }
+    }
+
+    @Test
+    void a_long_list_is_asked_for_page_by_page_as_far_as_the_contract_goes() throws IOException {
+        String others = refund("succeeded").replace("re_1", "re_9").replace(PROVIDER_KEY.value(), "anothers");
+        try (RawServer server = new RawServer(answering(200, page(true, others)))) {
+            assertThat(gateway(server.address())
+                            .lookUp(order(null), Way.LIST_BY_PAYMENT)
+                            .outcome())
+                    .isEqualTo(new Unknown("list_too_long"));
+            assertThat(server.requests()).hasSize(2);
+            assertThat(server.requests().getFirst()).startsWith("GET /v1/refunds?payment_intent=pi_1&limit=100 ");
+            assertThat(server.requests().getLast()).contains("&limit=100&starting_after=re_9 ");
+        }
+    }
+
+    @Test
+    void a_page_of_a_hundred_refunds_is_read_to_its_end() throws IOException {
+        String other = refund("succeeded").replace(PROVIDER_KEY.value(), "anothers" + "x".repeat(400));
+        String[] refunds = new String[100];
+        java.util.Arrays.fill(refunds, other);
+        refunds[99] = refund("succeeded").replace("re_1", "re_2");
+        try (RawServer server = new RawServer(answering(200, page(false, refunds)))) {
+            assertThat(gateway(server.address())
+                            .lookUp(order(null), Way.LIST_BY_PAYMENT)
+                            .outcome())
+                    .isEqualTo(new Succeeded("re_2"));
+        }
+    }
+
+    @Test
+    void a_look_up_fits_into_the_usual_lease() {
+        var contract = gateway(UNREACHABLE).contract();
+
+        assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isLessThan(Duration.ofSeconds(25));
+        assertThat(contract.resendWindow()).isBetween(Duration.ofHours(22), Duration.ofHours(23));
+    }
+
+    @Test
+    void settings_that_cannot_work_are_refused_without_telling_the_key() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new StripeSettings(UNREACHABLE, "acct_1/test", "pk_test_publishable"))
+                .withMessageStartingWith("api-key")
+                .withMessageNotContaining("publishable");
+        assertThatIllegalArgumentException().isThrownBy(() -> new StripeSettings(UNREACHABLE, " ", "sk_test_1"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new StripeSettings(URI.create("http:/x"), "acct_1/test", "sk_test_1"));
+        assertThat(new StripeSettings(UNREACHABLE, "acct_1/test", "sk_test_1").toString())
+                .doesNotContain("sk_test_1");
+    }
+
+    @Test
+    void stored_request_may_have_an_older_version_and_no_other_parameters() {
+        StripeGateway stripe = gateway(UNREACHABLE);
+        String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
+
+        assertThat(List.of(stored, stripe.render(order(null))))
+                .allMatch(text -> stripe.isRequestFor(order(null), text));
+        assertThat(List.of(
+                        stored.replace("pi_1", "pi_2"),
+                        stored.replace("amount=1500&", ""),
+                        stored + "&amount=9",
+                        stored + "\n&amount=9",
+                        stored.replace("27", "27\nStripe-Account: acct_2"),
+                        FORM))
+                .noneMatch(text -> stripe.isRequestFor(order(null), text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../charges/ch_1", "..", "re_1?expand=charge", "re_1&charge=ch_2", "re_1#", "re%2f1"})
+    void refund_id_that_would_change_an_address_is_neither_read_nor_asked_for(String id) throws IOException {
+        assertThat(StripeBody.of(refund("succeeded").replace("re_1", id)).entry())
+                .isNull();
+        try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
+            gateway(server.address()).lookUp(StripeOrders.known(id), Way.PROVIDER_ID);
+            gateway(server.address()).find(id);
+            assertThat(server.requests()).isEmpty();
+        }
+    }
+
+    @Test
+    void any_refund_is_found_by_its_id_and_only_stripe_itself_can_deny_one() throws IOException {
+        try (RawServer server = new RawServer(
+                answering(200, refund("requires_action")),
+                answering(200, refund("succeeded")),
+                answering(404, StripeOrders.error("invalid_request_error", "resource_missing", "id")),
+                answering(404, "<html>"))) {
+            StripeGateway stripe = gateway(server.address());
+
+            assertThat(stripe.find("re_1").reports().getFirst().refund())
+                    .isEqualTo(new ReportedRefund(
+                            "re_1",
+                            List.of("pi_1", "ch_1"),
+                            new Money(1500, "EUR"),
+                            ReportedRefund.Status.PENDING,
+                            Instant.ofEpochSecond(1_700_000_000)));
+            assertThat(stripe.find("re_2").reports())
+                    .as("the reply shows another refund")
+                    .isEmpty();
+            assertThat(stripe.find("re_2").outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+            assertThat(stripe.find("re_2").outcome()).isInstanceOf(Unknown.class);
+        }
+    }
+}

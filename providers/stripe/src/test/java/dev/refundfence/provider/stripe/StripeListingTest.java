@@ -1,0 +1,94 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only our key in its metadata makes a refund ours. */
+class StripeListingTest {
+
+    private static final String OURS = refund("succeeded");
+    private static final String ANOTHERS =
+            OURS.replace(PROVIDER_KEY.value(), "anothers").replace("re_1", "re_2");
+    private static final String BY_HAND =
+            OURS.replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}").replace("re_1", "re_3");
+
+    private static ProviderResult read(String... pages) {
+        Deque<String> left = new ArrayDeque<>(List.of(pages));
+        return StripeReplies.fromList(order(null), pages.length, last -> new Replied(200, null, left.remove()));
+    }
+
+    @Test
+    void our_key_finds_ours_and_only_ours_is_kept_as_evidence() {
+        ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
+
+        assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
+        assertThat(found.reply().payload()).contains("re_1").doesNotContain("re_3");
+    }
+
+    @Test
+    void a_refund_of_the_same_amount_that_was_made_by_hand_is_a_question_for_an_operator() {
+        assertThat(read(page(false, ANOTHERS, BY_HAND)).outcome()).isEqualTo(new Ambiguous(List.of("re_3")));
+        assertThat(read(page(false, BY_HAND.replace("1500", "1400"))).outcome()).isInstanceOf(NotFound.class);
+    }
+
+    @Test
+    void one_that_was_made_by_hand_before_ours_was_asked_for_is_none_of_ours() {
+        assertThat(read(page(false, BY_HAND.replace("1700000000", "1699990000")))
+                        .outcome())
+                .isInstanceOf(NotFound.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
+    void an_invalid_creation_time_excludes_no_refund(String created) {
+        assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
+                .isEqualTo(new Ambiguous(List.of("re_3")));
+    }
+
+    @Test
+    void the_whole_list_without_ours_did_not_find_it() {
+        assertThat(read(page(false)).outcome()).isInstanceOf(NotFound.class);
+        assertThat(read(page(true, ANOTHERS), page(false, ANOTHERS)).outcome()).isInstanceOf(NotFound.class);
+    }
+
+    @Test
+    void ours_with_another_amount_is_a_mismatch() {
+        assertThat(read(page(false, OURS.replace("1500", "1400"))).outcome()).isInstanceOf(Mismatch.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{\"object\":\"list\"}",
+                "{\"object\":\"list\",\"data\":[{}],\"has_more\":false}",
+                "{\"object\":\"list\",\"data\":[],\"has_more\":true}",
+                "{\"data\":[],\"has_more\":false}"
+            })
+    void a_page_that_cannot_be_read_says_nothing(String broken) {
+        assertThat(read(broken).outcome()).isEqualTo(new Unknown("unreadable_answer"));
+    }
+
+    @Test
+    void a_list_that_does_not_say_that_it_ended_did_not_end() {
+        assertThat(read("{\"object\":\"list\",\"data\":[" + ANOTHERS + "]}").outcome())
+                .isEqualTo(new Unknown("list_too_long"));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/**
+ * Runs against {@code stripe-mock}, Stripe's stateless mock, which validates requests against its API description. It is started
+ * if it is on the PATH; {@code .ci/install-stripe-mock} fetches it.
+ */
+@EnabledIf("isInstalled")
+@Tag("long")
+@Tag("stripe")
+class StripeMockTest {
+
+    private static final String MOCK = "stripe-mock";
+    private static final String LISTENS = "Listening for HTTP ";
+
+    private static Process mock;
+    private static StripeGateway gateway;
+
+    static boolean isInstalled() {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, MOCK)));
+    }
+
+    /** Do not wait for ever if its output changes. */
+    @BeforeAll
+    @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
+    static void start() throws IOException {
+        mock = new ProcessBuilder(MOCK, "-http-port", "0")
+                .redirectErrorStream(true)
+                .start();
+        String port = mock.inputReader()
+                .lines()
+                .filter(line -> line.startsWith(LISTENS))
+                .map(line -> line.substring(line.lastIndexOf(':') + 1).strip())
+                .findFirst()
+                .orElseThrow();
+        gateway = new StripeGateway(
+                new StripeSettings(URI.create("http://127.0.0.1:" + port), "acct_1/test", "sk_test_123"));
+    }
+
+    @AfterAll
+    static void stop() {
+        mock.destroy();
+    }
+
+    @Test
+    void a_refund_is_taken_and_its_answer_understood() {
+        CallOrder order = order("pi_1", new Money(1500, "USD"), null);
+        ProviderResult reply = gateway.send(order("pi_1", new Money(1500, "USD"), gateway.render(order)));
+
+        assertThat(reply.outcome()).isInstanceOf(Succeeded.class);
+        assertThat(reply.reply().amount()).isEqualTo(order.amount());
+    }
+
+    @Test
+    void a_payment_is_read() {
+        assertThat(gateway.readPayment(StripeOrders.query(new Money(1500, "USD"), 0L))
+                        .read())
+                .isInstanceOf(PaymentRead.Shown.class);
+    }
+
+    @Test
+    void its_lists_and_refunds_are_read_and_are_not_ours() {
+        assertThat(gateway.lookUp(StripeOrders.known("re_1"), Way.PROVIDER_ID).outcome())
+                .isInstanceOf(Mismatch.class);
+        assertThat(gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).reply().payload())
+                .contains("\"object\":\"list\"");
+    }
+}

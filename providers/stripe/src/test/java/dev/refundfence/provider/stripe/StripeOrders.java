@@ -1,0 +1,64 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.PaymentQuery;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** One order and the refund that Stripe makes of it. */
+final class StripeOrders {
+
+    static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+    static final ProviderKey PROVIDER_KEY = ProviderKey.of(KEY, ProviderKey.MAX_LENGTH);
+
+    /** Shortly before {@link #refund} was created. */
+    static final Instant ACCEPTED_AT = Instant.ofEpochSecond(1_699_999_999);
+
+    private StripeOrders() {}
+
+    static CallOrder order(@Nullable String sentRequest) {
+        return order("pi_1", new Money(1500, "EUR"), sentRequest);
+    }
+
+    static CallOrder order(String payment, Money amount, @Nullable String sentRequest) {
+        return new CallOrder(KEY, "stripe", PROVIDER_KEY, payment, amount, null, sentRequest, ACCEPTED_AT);
+    }
+
+    /** The read before that order's send. */
+    static PaymentQuery query(Money amount, @Nullable Long knownRefundedMinor) {
+        return new PaymentQuery("stripe", "acct_1/test", "pi_1", amount, PROVIDER_KEY, knownRefundedMinor);
+    }
+
+    /** The same order with a known refund id. */
+    static CallOrder known(String id) {
+        return new CallOrder(KEY, "stripe", PROVIDER_KEY, "pi_1", new Money(1500, "EUR"), id, null, ACCEPTED_AT);
+    }
+
+    /** Stripe's refund object, including fields that must not be stored. */
+    static String refund(String status) {
+        return """
+            {"id":"re_1","object":"refund","amount":1500,"currency":"eur","payment_intent":"pi_1","charge":"ch_1",\
+            "created":1700000000,"metadata":{"provider_key":"%s","operation_key":"refund-1","note":"private"},\
+            "instructions_email":"private@example.org","destination_details":{"type":"card"},"status":"%s"}\
+            """.formatted(PROVIDER_KEY, status);
+    }
+
+    static String failed(String reason) {
+        return "{\"failure_reason\":\"" + reason + "\"," + refund("failed").substring(1);
+    }
+
+    static String error(String type, String code, String param) {
+        return """
+            {"error":{"type":"%s",%s"param":"%s","message":"private","request_log_url":"https://dashboard/req_1"}}\
+            """.formatted(type, code.isEmpty() ? "" : "\"code\":\"" + code + "\",", param);
+    }
+
+    static String page(boolean more, String... refunds) {
+        return "{\"object\":\"list\",\"data\":[" + String.join(",", refunds) + "],\"has_more\":" + more + "}";
+    }
+}

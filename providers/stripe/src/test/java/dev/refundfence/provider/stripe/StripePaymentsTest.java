@@ -1,0 +1,363 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.error;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead.NoAnswer;
+import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.Shown;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reading a payment of which 90.00 EUR were captured. */
+class StripePaymentsTest {
+
+    private final List<String> asked = new ArrayList<>();
+
+    @Test
+    void a_payment_whose_refunds_are_in_our_books_takes_one_request() {
+        assertThat(read(500, intent(9000, 500, false)).read())
+                .isEqualTo(new Shown(new Money(9000, "EUR"), null, false, Refunds.EXPLAINED));
+        assertThat(asked).containsExactly("/v1/payment_intents/pi_1?expand%5B%5D=latest_charge");
+    }
+
+    @Test
+    void a_total_of_zero_is_listed_only_if_our_books_have_refunds() {
+        String intent = intent(9000, 0, false);
+
+        assertThat(read(1500, intent, page(false, StripeOrders.failed("declined")))
+                        .refunds())
+                .map(event -> event.refund().status())
+                .containsExactly(Status.FAILED);
+        assertThat(read(0, intent).refunds()).isEmpty();
+    }
+
+    @Test
+    void of_a_payment_in_another_currency_only_the_amount_is_read() {
+        assertThat(shown(read(0, intent(9000, 500, true).replace("eur", "isk"))).captured())
+                .isEqualTo(new Money(90, "ISK"));
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void a_payment_without_a_charge_has_captured_nothing() {
+        String unpaid = "{\"id\":\"pi_1\",\"amount_received\":0,\"currency\":\"eur\",\"latest_charge\":null}";
+
+        assertThat(shown(read(0, unpaid)).captured()).isEqualTo(new Money(0, "EUR"));
+    }
+
+    @Test
+    void a_destination_charge_is_not_supported() {
+        String ofSeller = intent(9000, 0, false)
+                .replace("\"transfer_data\":null", "\"transfer_data\":{\"destination\":\"acct_2\"}");
+
+        assertThat(shown(read(0, ofSeller)).unsupported()).contains("Connect destination charge");
+    }
+
+    /** The listed amounts are newest first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9000  | 700   | 200 500     | EXPLAINED   | 200 500
+            9000  | 700   | 100 200 500 | EXPLAINED   | 100 200 500
+            9000  | 700   | 200         | UNEXPLAINED | 200
+            25000 | 16000 | 16000       | EXPLAINED   | ''
+            10000 | 2000  | 1000 1000   | EXPLAINED   | 1000
+            10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
+            """)
+    void another_total_is_listed_without_the_released_rest_of_a_partial_capture(
+            long authorised, long refunded, String listed, Refunds verdict, String reported) {
+        String[] refunds =
+                Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
+
+        PaymentResult result = read(0, intent(authorised, refunded, false), page(false, refunds));
+
+        assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(String.join(
+                        " ",
+                        result.refunds().stream()
+                                .map(event -> "" + event.refund().amount().minor())
+                                .toList()))
+                .isEqualTo(reported);
+    }
+
+    @Test
+    void a_released_rest_of_this_refunds_amount_may_be_a_real_refund_and_explains_nothing() {
+        long amount = StripeOrders.order(null).amount().minor();
+
+        PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
+
+        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(result.refunds()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "partial_capture_reversal, EXPLAINED, 0,",
+        "refund, EXPLAINED, 1, SUCCEEDED",
+        "'', EXPLAINED, 1, SUCCEEDED",
+        ", EXPLAINED, 1, SUCCEEDED"
+    })
+    void the_balance_transaction_tells_a_released_rest_from_a_refund(
+            String category, Refunds verdict, int reported, Status status) {
+        String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
+        String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
+        String intent = intent(10500, 1500, false);
+
+        PaymentResult result = read(0, intent, page(false, refund), transaction);
+
+        assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(result.refunds()).hasSize(reported);
+        assertThat(asked.getLast()).isEqualTo("/v1/balance_transactions/txn_1");
+        assertThat(found(refund, intent, page(false, refund), transaction)).isEqualTo(status);
+    }
+
+    @Test
+    void a_released_rest_is_found_as_no_refund() {
+        String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
+
+        assertThat(found(large, intent(25000, 16000, false))).isNull();
+        assertThat(found(byHand("1000"), intent(10000, 1000, false), page(false, byHand("1000"))))
+                .isNull();
+    }
+
+    @Test
+    void an_entry_that_may_be_the_released_rest_is_not_confirmed_while_a_request_about_it_gets_no_answer() {
+        String rest = "{\"balance_transaction\":\"txn_1\"," + byHand("1000").substring(1);
+        String intent = intent(10000, 1000, false);
+        List<String> bodies = List.of(rest, intent, page(false, rest));
+
+        for (int answered = 1; answered <= bodies.size(); answered++) {
+            List<HttpResult> replies = new ArrayList<>();
+            bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, null, body)));
+            replies.add(new Replied(500, null, error("api_error", "", "")));
+
+            ProviderResult result = StripePayments.find("re_1000", 2, answering(replies));
+
+            assertThat(asked).hasSameSizeAs(replies);
+            assertThat(result.outcome()).isInstanceOf(ProviderOutcome.Unknown.class);
+            assertThat(result.reports()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_refund_that_is_not_shown_to_be_the_released_rest_is_found_as_it_appears() {
+        String rest = byHand("1000");
+        String intent = intent(10000, 1005, false);
+        String pending = rest.replace("succeeded", "pending");
+
+        assertThat(List.of(
+                        found(StripeOrders.refund("succeeded")),
+                        found(rest.replace("pi_1", "../x")),
+                        found(rest, intent(10001, 1000, false)),
+                        found(rest, intent, page(false)),
+                        found(rest, intent, page(false, rest, byHand("5"))),
+                        found(rest, intent, page(true, byHand("5")), page(true, rest))))
+                .containsOnly(Status.SUCCEEDED);
+        assertThat(found(pending, intent, page(false, pending))).isEqualTo(Status.PENDING);
+        assertThat(found(rest.replace("succeeded", "failed"))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void the_list_after_a_lost_reply_does_not_report_the_released_rest() {
+        String list = page(false, byHand("5"), byHand("16000"));
+
+        assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
+        assertThat(lookedUp(list, null)).containsExactly("re_5", "re_16000");
+        assertThat(lookedUp(page(true, byHand("7")), list))
+                .as("no request is left")
+                .hasSize(3);
+    }
+
+    private List<String> lookedUp(String... bodies) {
+        return StripePayments.lookUp(order(null), 2, answering(bodies)).reports().stream()
+                .map(ProviderEvent::id)
+                .toList();
+    }
+
+    @Test
+    void a_follow_up_always_lists_the_refunds_and_gives_no_new_hint() {
+        String failed = StripeOrders.failed("charge_for_pending_refund_disputed");
+
+        assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
+                        .refunds())
+                .map(event -> event.reply().hint())
+                .containsExactly(null, null);
+        assertThat(read(-1, intent(9000, 0, false), page(false, failed)).refunds())
+                .hasSize(1);
+    }
+
+    @Test
+    void a_total_that_may_be_the_released_rest_is_listed_although_it_equals_the_books() {
+        PaymentResult result =
+                read(1500, intent(10500, 1500, false), page(false, StripeOrders.failed("lost_card"), byHand("1500")));
+
+        assertThat(result.refunds()).hasSize(1);
+    }
+
+    @Test
+    void an_entry_that_only_looks_like_the_rest_stops_a_smaller_transfer_but_no_smaller_send() {
+        String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
+        var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
+
+        assertThat(shown(StripePayments.read(transfer, 2, answering(bodies))).refunds())
+                .isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(read(0, bodies)).refunds()).isEqualTo(Refunds.EXPLAINED);
+    }
+
+    @Test
+    void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
+        PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
+
+        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(result.refunds()).map(ProviderEvent::id).containsExactly("re_1", "re_2");
+        assertThat(asked.getLast()).isEqualTo("/v1/refunds?payment_intent=pi_1&limit=100&starting_after=re_1");
+    }
+
+    @Test
+    void a_listed_refund_with_the_key_that_is_about_to_be_sent_is_noticed() {
+        assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeOrders.refund("succeeded"))))
+                        .refunds())
+                .isEqualTo(Refunds.INCLUDE_THIS_ONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "needs_response, true, [OPEN]",
+        "lost, false, [LOST]",
+        "won, false, [WON]",
+        "warning_needs_response, false, []"
+    })
+    void the_disputes_of_a_disputed_charge_are_listed(String status, boolean open, String reported) {
+        String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"" + status + "\"}";
+
+        PaymentResult result = read(0, intent(9000, 0, true), page(false, dispute));
+
+        assertThat(shown(result).disputeOpen()).isEqualTo(open);
+        assertThat(result.disputes().stream().map(each -> each.status()).toList())
+                .hasToString(reported);
+        assertThat(asked.getLast()).isEqualTo("/v1/disputes?payment_intent=pi_1&limit=100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
+    void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
+        assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
+                .isEqualTo(new NotSent("the payment could not be read: unreadable_answer"));
+    }
+
+    @Test
+    void a_disputed_charge_without_a_listed_dispute_is_no_answer() {
+        assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
+                .isEqualTo(StopReason.UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "401, invalid_request_error, '', CREDENTIALS_REFUSED, credentials_refused",
+        "403, invalid_request_error, '', CREDENTIALS_REFUSED, read access to PaymentIntents and Charges",
+        "403, of_a_proxy, '', UNREACHABLE, http_403",
+        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
+        "500, api_error, '', UNREACHABLE, http_500"
+    })
+    void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
+        NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, null, error(type, code, "")))));
+
+        assertThat(notSent.reason()).isEqualTo(reason);
+        assertThat(notSent.why()).contains(why);
+    }
+
+    @Test
+    void a_later_request_names_its_own_permission() {
+        List<HttpResult> replies = List.of(
+                new Replied(200, null, intent(9000, 0, true)),
+                new Replied(403, null, error("invalid_request_error", "", "")));
+
+        assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
+    }
+
+    @Test
+    void silence_and_a_rate_limit_are_not_sent() {
+        Duration wait = Duration.ofSeconds(7);
+
+        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
+                .isEqualTo(new NotSent("the payment could not be read: timeout"));
+        assertThat(notSent(readFrom(0, List.of(new Replied(429, wait, "")))).retryAfter())
+                .isEqualTo(wait);
+    }
+
+    private PaymentResult read(long known, String... bodies) {
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(bodies));
+    }
+
+    private PaymentResult readFrom(long known, List<HttpResult> replies) {
+        return StripePayments.read(
+                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(replies));
+    }
+
+    private Function<String, HttpResult> answering(List<HttpResult> replies) {
+        asked.clear();
+        return path -> {
+            asked.add(path);
+            return replies.get(asked.size() - 1);
+        };
+    }
+
+    /** A null body stands for a refusal. */
+    private Function<String, HttpResult> answering(String... bodies) {
+        return answering(Stream.of(bodies)
+                .<HttpResult>map(body -> body == null
+                        ? new Replied(403, null, error("invalid_request_error", "", ""))
+                        : new Replied(200, null, body))
+                .toList());
+    }
+
+    /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
+    private Status found(String... bodies) {
+        ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
+        assertThat(asked).hasSameSizeAs(bodies);
+        return result.reports().isEmpty() && !(result.outcome() instanceof ProviderOutcome.Unknown)
+                ? null
+                : result.reports().getFirst().refund().status();
+    }
+
+    private static Shown shown(PaymentResult result) {
+        return (Shown) result.read();
+    }
+
+    private static NotSent notSent(PaymentResult result) {
+        return ((NoAnswer) result.read()).notSent();
+    }
+
+    private static String intent(long authorised, long refunded, boolean disputed) {
+        return """
+            {"id":"pi_1","object":"payment_intent","amount_received":9000,"currency":"eur","transfer_data":null,\
+            "latest_charge":{"id":"ch_1","amount":%d,"amount_captured":9000,"amount_refunded":%d,"disputed":%b}}\
+            """.formatted(authorised, refunded, disputed);
+    }
+
+    private static String byHand(String amount) {
+        return """
+            {"id":"re_%1$s","object":"refund","amount":%1$s,"currency":"eur","payment_intent":"pi_1","status":"succeeded"}\
+            """.formatted(amount);
+    }
+}

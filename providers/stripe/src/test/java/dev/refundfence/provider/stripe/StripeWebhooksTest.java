@@ -1,0 +1,299 @@
+package dev.refundfence.provider.stripe;
+
+import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.stripe.net.Webhook;
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.WebhookMessage.Authentic;
+import dev.refundfence.provider.WebhookMessage.Forged;
+import dev.refundfence.provider.stripe.StripeWebhooks.StripeEvents;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Verifying and parsing Stripe's webhooks. */
+class StripeWebhooksTest {
+
+    private static final String OLD = "whsec_" + "o".repeat(32);
+    private static final String NEW = "whsec_" + "n".repeat(32);
+    private static final long NOW = 1_800_000_000;
+    private static final StripeWebhooks READER = new StripeWebhooks(
+            "acct_1/test", List.of(OLD, NEW), Clock.fixed(Instant.ofEpochSecond(NOW), ZoneOffset.UTC));
+
+    private static WebhookMessage read(String header, String body) {
+        return READER.read(Map.of("stripe-signature", List.of(header)), body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String signed(String secret, String body, long at) {
+        try {
+            return Webhook.Signature.generateSignatureHeader(body, secret, at);
+        } catch (GeneralSecurityException broken) {
+            throw new IllegalStateException(broken);
+        }
+    }
+
+    private static ProviderEvent event(String body) {
+        WebhookMessage message = read(signed(OLD, body, NOW), body);
+        assertThat(message).isInstanceOf(Authentic.class);
+        return ((Authentic) message).event();
+    }
+
+    private static String body(String type, String object) {
+        return "{\"id\":\"evt_1\",\"object\":\"event\",\"api_version\":\"2099-01-01.tomorrow\",\"type\":\"" + type
+                + "\",\"data\":{\"object\":" + object + "}}";
+    }
+
+    @Test
+    void a_message_that_is_signed_with_any_of_the_secrets_is_stripes() {
+        assertThat(read(signed(OLD, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
+        assertThat(read(signed(NEW, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
+        assertThat(read(signed(NEW, "{}", NOW) + ",v1=00,v0=00", "{}")).isInstanceOf(Authentic.class);
+        assertThat(read(signed("whsec_" + "x".repeat(32), "{}", NOW), "{}")).isInstanceOf(Forged.class);
+        assertThat(read(signed(OLD, "{}", NOW), "{ }")).isInstanceOf(Forged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-301, 301})
+    void a_message_of_another_time_is_forged_however_well_it_is_signed(long seconds) {
+        assertThat(read(signed(OLD, "{}", NOW + seconds), "{}")).isInstanceOf(Forged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "t", "t=", "t=x,v1=00", "v1=00", "t=1800000000", "t=99999999999999999999,v1=00", "t=1,t"})
+    void a_header_of_any_form_is_at_worst_forged(String header) {
+        assertThat(read(header, "{}")).isInstanceOf(Forged.class);
+        assertThat(READER.read(Map.of(), new byte[] {(byte) 0xff})).isInstanceOf(Forged.class);
+    }
+
+    @Test
+    void a_header_of_very_many_parts_does_not_overflow_the_stack() {
+        assertThat(read("t=" + NOW + ",a=0".repeat(100_000), "{}")).isInstanceOf(Forged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
+    void an_event_of_a_refund_says_what_a_look_up_would_say(String type) {
+        ProviderEvent event = event(body(type, refund("succeeded")));
+
+        assertThat(event.id()).isEqualTo("evt_1");
+        assertThat(event.about()).isEqualTo(new ProviderEvent.About(PROVIDER_KEY.value(), "re_1"));
+        assertThat(event.meaning().apply(order(null))).isEqualTo(new Succeeded("re_1"));
+        assertThat(event(body(type, refund("failed"))).meaning().apply(order(null)))
+                .isEqualTo(new Failed("re_1", "failed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "livemode":false                         | Authentic | Disputed
+            "livemode":false,"account":"acct_1"      | Authentic | Disputed
+            "livemode":false,"account":"acct_seller" | Ignored   | Ignored
+            "livemode":true                          | Ignored   | Ignored
+            """)
+    void an_event_of_another_account_or_mode_is_ignored(String fields, String ofRefund, String ofDispute) {
+        assertThat(List.of(
+                        body("refund.created", refund("succeeded")),
+                        body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))
+                .map(body -> "{" + fields + "," + body.substring(1))
+                .map(body -> read(signed(OLD, body, NOW), body).getClass().getSimpleName())
+                .containsExactly(ofRefund, ofDispute);
+    }
+
+    @Test
+    void a_refunded_charge_reports_its_newest_refund_if_it_names_any() {
+        String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
+
+        assertThat(event(body("charge.refunded", charge)).about().providerRefundId())
+                .isEqualTo("re_1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "charge.refunded, 9000, 500, 500",
+        "charge.updated, 9000, 500, 500",
+        "charge.captured, 25000, 16000, 0",
+        "charge.refunded, 25000, 16500, 0",
+        "charge.refunded, 25000, 500, 0",
+        "charge.captured, 25000, 0,"
+    })
+    void a_charge_hints_at_its_refunded_total_unless_that_may_include_a_released_rest(
+            String type, long authorised, long refunded, Long total) {
+        assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
+                .isEqualTo(
+                        total == null
+                                ? new WebhookMessage.Ignored()
+                                : new WebhookMessage.Hinted(hint(new Money(total, "EUR"))));
+    }
+
+    @Test
+    void an_event_with_a_refund_carries_its_hint() {
+        String disputed = StripeOrders.failed("charge_for_pending_refund_disputed");
+
+        assertThat(List.of(
+                        body("charge.refunded", charge(9000, 2000, refund("succeeded"))),
+                        body("charge.refunded", charge(9000, 2000, disputed)),
+                        body("refund.failed", disputed),
+                        body("refund.created", refund("succeeded"))))
+                .map(body -> event(body).reply().hint())
+                .containsExactly(hint(new Money(2000, "EUR")), hint(null), hint(null), null);
+    }
+
+    @Test
+    void an_unreadable_dispute_is_a_hint_if_it_names_its_payment() {
+        String withoutId = "{\"payment_intent\":\"pi_1\",\"charge\":\"ch_1\"}";
+
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
+                .isEqualTo(new WebhookMessage.Hinted(hint(null)));
+        assertThat(event(body("charge.dispute.created", "{}")).reply().statusWord())
+                .isEqualTo("unreadable_dispute");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"x\":1", "\"status\":null", "\"status\":\"cancelled\"", "\"status\":\"paid\""})
+    void a_refund_with_the_status_of_an_old_version_is_reported_by_its_id(String status) {
+        String old = refund("old").replace("\"status\":\"old\"", status);
+
+        assertThat(event(body("charge.refund.updated", old)).refund())
+                .isEqualTo(new ReportedRefund(
+                        "re_1",
+                        List.of("pi_1", "ch_1"),
+                        new Money(1500, "EUR"),
+                        ReportedRefund.Status.UNKNOWN,
+                        Instant.ofEpochSecond(1_700_000_000)));
+    }
+
+    private static PaymentHint hint(Money refunded) {
+        return new PaymentHint(List.of("pi_1", "ch_1"), refunded);
+    }
+
+    private static String charge(long authorised, long refunded, String refunds) {
+        return """
+            {"object":"charge","id":"ch_1","payment_intent":"pi_1","currency":"eur","amount":%d,"amount_captured":9000,\
+            "amount_refunded":%d,"refunds":{"data":[%s]}}\
+            """.formatted(authorised, refunded, refunds);
+    }
+
+    @Test
+    void a_refund_that_was_made_by_hand_is_reported_by_its_id_alone() {
+        String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
+
+        assertThat(event(body("refund.created", byHand)).about()).isEqualTo(new ProviderEvent.About(null, "re_1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "[]", "no JSON", "{\"id\":\"evt_1\"}", "{\"data\":{\"object\":{\"object\":\"refund\"}}}"})
+    void an_authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
+        ProviderEvent event = event(text);
+
+        assertThat(event.id()).isNotEmpty();
+        assertThat(event.about()).isEqualTo(ProviderEvent.About.NONE);
+        assertThat(event.meaning().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
+    }
+
+    @Test
+    void nothing_but_secrets_is_taken_as_a_secret() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of()));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of(OLD, "hidden")))
+                .withMessageNotContaining("hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "charge.refunded",
+                "charge.succeeded",
+                "application_fee.refund.updated",
+                "v1.payout.paid",
+                "v2.core.event_destination.ping"
+            })
+    void an_event_that_shows_no_refund_of_a_payment_is_ignored(String type) {
+        assertThat(StripeEvents.read("acct_1/test", body(type, "{\"id\":\"x_1\"}")))
+                .isEqualTo(new WebhookMessage.Ignored());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "needs_response,,OPEN",
+        "under_review,,OPEN",
+        "a_new_status,,OPEN",
+        "lost,,LOST",
+        "won,,WON",
+        "prevented,block,WON",
+        "prevented,resolution,LOST",
+        "warning_needs_response,,",
+        "warning_under_review,,",
+        "warning_closed,,"
+    })
+    void a_dispute_names_both_ids_of_its_payment_and_an_inquiry_is_ignored(
+            String word, String kind, Dispute.Status status) {
+        String event = """
+                {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
+                "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
+                """.formatted(word, kind);
+        assertThat(StripeEvents.read("acct_1/test", event))
+                .isEqualTo(
+                        status == null
+                                ? new WebhookMessage.Ignored()
+                                : new WebhookMessage.Disputed(new Dispute(
+                                        "dp_1",
+                                        List.of("pi_1", "ch_1"),
+                                        status,
+                                        new Money(500, "ISK"),
+                                        Instant.ofEpochSecond(1796040000))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-5000 2000,3000",
+        "2000 -5000,3000",
+        "-5500 2200,3000",
+        "-5000 5000,5000",
+        "-5000 -100,5000",
+        "-5000 null,5000",
+        "-5000 5000 -5000 2000,3000",
+        "-5500 5500 -5400,5000"
+    })
+    void a_lost_dispute_counts_without_the_part_that_came_back(String moves, long lost) {
+        String dispute = """
+                {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
+                "balance_transactions":[{"amount":%s}]}""".formatted(moves.replace(" ", "},{\"amount\":"));
+
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.funds_reinstated", dispute)))
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Disputed.class,
+                        read -> assertThat(read.dispute().amount()).isEqualTo(new Money(lost, "EUR")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-5", "1.5", "\"7\"", "99999999999999999999"})
+    void a_dispute_with_an_unusable_amount_has_none(String amount) {
+        String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
+                + amount + "}";
+        assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.closed", dispute)))
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Disputed.class,
+                        read -> assertThat(read.dispute().amount()).isNull());
+    }
+}
